@@ -69,7 +69,7 @@ impl PeerShards {
                 select(previous, runtime.sleep(within)).await;
             }
             #[cfg(feature = "next")]
-            let _ = peers.call(&node, Method::Note, PeerNote::of_later(), within).await;
+            let _ = peers.call(&node, Method::Note, PeerNote::encode_unknown_kind(), within).await;
             let _ = peers.call(&node, Method::Note, note.encode_at(runtime.now()), within).await;
             let _ = done.send(());
             if let Some(key) = key
