@@ -19,7 +19,7 @@ pub struct Block {
     pub comments_below: String,
 }
 
-/// `key = value`. Only `lead` remains of a removed one.
+/// `key = value`. Only `lines_above` remains of a removed one.
 #[derive(Default)]
 pub struct Statement {
     pub rank: Rank,

@@ -10,7 +10,7 @@ pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
         let later = Draft {
             by: first.by.clone(),
             audience: first.audience,
-            id: None,
+            request_id: None,
             what,
             hidden: MaskedParts::default(),
         };
