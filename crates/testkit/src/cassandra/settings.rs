@@ -55,7 +55,7 @@ pub enum CommitLog {
     /// Sync periodically: a crash of the process loses nothing, but a power failure loses up to ten seconds
     /// of writes.
     Periodic,
-    /// Acknowledge a write only after the next sync, at most 10 ms later.
+    /// Acknowledge a write only after the next sync, at most 5 ms later.
     Group,
 }
 

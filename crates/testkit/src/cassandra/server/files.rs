@@ -121,7 +121,7 @@ fn fill(name: &str, address: &str, seeds: &[String], node: u8, settings: &Settin
 fn commitlog(mode: CommitLog) -> &'static str {
     match mode {
         CommitLog::Periodic => "commitlog_sync: periodic\ncommitlog_sync_period: 10s",
-        CommitLog::Group => "commitlog_sync: group\ncommitlog_sync_group_window: 10ms",
+        CommitLog::Group => "commitlog_sync: group\ncommitlog_sync_group_window: 5ms",
     }
 }
 
