@@ -19,6 +19,7 @@ struct Figure {
     value: f64,
     unit: &'static str,
     bound: Bound,
+    range: Option<[f64; 2]>,
     /// Whether the summary always shows this value. Other values appear only if they miss their bounds.
     is_headline: bool,
 }
@@ -44,7 +45,8 @@ impl Report {
 
     /// Adds a figure that only the verbose summary shows.
     pub fn figure(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
-        self.lines.push(Figure { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
+        let name = name.into();
+        self.lines.push(Figure { name, value, unit, bound: Bound::None, range: None, is_headline: false });
     }
 
     /// Adds a figure that has no bound and appears in the summary.
@@ -55,7 +57,14 @@ impl Report {
     /// Adds a figure with a bound. A figure with an empty `unit`, such as a count, appears in the summary
     /// only if the figure misses its bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
-        self.lines.push(Figure { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
+        let name = name.into();
+        self.lines.push(Figure { name, value, unit, bound, range: None, is_headline: !unit.is_empty() });
+    }
+
+    /// Adds the result of [`paired_ratios`]. The bound applies to the median.
+    pub fn ratio(&mut self, name: impl Into<String>, [min, value, max]: [f64; 3], bound: Bound) {
+        let (name, range) = (name.into(), Some([min, max]));
+        self.lines.push(Figure { name, value, unit: "ratio", bound, range, is_headline: true });
     }
 
     pub fn has_missed_bound(&self) -> bool {
@@ -105,6 +114,9 @@ impl Figure {
 
     fn json(&self) -> serde_json::Value {
         let mut line = json!({ "name": self.name, "value": self.value, "unit": self.unit });
+        if let Some(range) = self.range {
+            line["range"] = json!(range);
+        }
         match self.bound {
             Bound::None => {}
             Bound::AtLeast(least) => line["at_least"] = json!(least),
@@ -118,6 +130,9 @@ impl fmt::Display for Figure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let digits = if self.value.abs() >= 100.0 || self.value.fract() == 0.0 { 0 } else { 2 };
         write!(f, "{:<60} {:>10.digits$} {:<6}", self.name, self.value, self.unit)?;
+        if let Some([min, max]) = self.range {
+            write!(f, " ({min:.2} to {max:.2})")?;
+        }
         let verdict = if self.holds() { "ok" } else { "MISSED" };
         match self.bound {
             Bound::None => Ok(()),
@@ -139,9 +154,33 @@ pub fn median(values: &[f64]) -> f64 {
     sorted.get(sorted.len() / 2).copied().unwrap_or(f64::NAN)
 }
 
+pub fn min_median_max(values: &[f64]) -> [f64; 3] {
+    let extreme = |pick: fn(f64, f64) -> f64| values.iter().copied().fold(f64::NAN, pick);
+    [extreme(f64::min), median(values), extreme(f64::max)]
+}
+
+/// The minimum, median and maximum of the ratios within each round. The machine's speed drifts, so values of
+/// different rounds are not comparable. A round with a NaN is ignored.
+pub fn paired_ratios<T>(ours: &[T], theirs: &[T], figure: impl Fn(&T) -> f64) -> [f64; 3] {
+    assert_eq!(ours.len(), theirs.len(), "both sides must have the same number of rounds");
+    let ratios = ours.iter().zip(theirs).map(|(ours, theirs)| figure(ours) / figure(theirs));
+    min_median_max(&ratios.filter(|ratio| !ratio.is_nan()).collect::<Vec<_>>())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_limit_applies_to_the_median_of_the_ratios_paired_by_round() {
+        // The ratio of the two medians is 2.02.
+        let ratios = paired_ratios(&[158.0, 404.0, 700.0], &[100.0, 200.0, 400.0], |rate| *rate);
+        assert_eq!(ratios, [1.58, 1.75, 2.02]);
+        let mut report = Report::new("test");
+        report.ratio("rate", ratios, Bound::AtLeast(2.0));
+        assert!(report.summary(false).contains("1.75 ratio  (1.58 to 2.02) at least 2: MISSED"));
+        assert_eq!(paired_ratios(&[1.0, 6.0], &[f64::NAN, 2.0], |rate| *rate), [3.0; 3]);
+    }
 
     #[test]
     fn a_missed_bound_is_reported_and_rounded() {

@@ -7,7 +7,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, KillGuard, Settings, Version};
+use holdfast_testkit::cassandra::{
+    Cluster, ClusterLayout, CommitLog, Compilers, KillGuard, Settings, Version,
+};
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{Wait, now};
 use holdfast_testkit::{node, ports};
 use serde_json::Value;
@@ -15,12 +18,12 @@ use serde_json::Value;
 use super::server::{Center, Server};
 use super::{bench_dir, build_helper, existing_file, holdfast_binary};
 use crate::machine::{self, cpu_secs, total_cpu_secs};
-use crate::report::{Bound, Report, median};
+use crate::report::{Bound, Report, median, paired_ratios};
 
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// The throughput requirement. The first value is the minimum ratio of the node's send rate to the baseline's
-/// send rate. That minimum applies only if the number of concurrent sessions is at least the second value.
-const THROUGHPUT_TARGET: (f64, u64) = (1.0, 100);
+/// The turns of each server before the first round. Cassandra's JIT compiler needs about three minutes.
+const WARM_UP_TURNS: usize = 3;
+const WARM_UP_TURN_SECS: u64 = 30;
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
 /// default timers, the node would later mark the customers as absent and close the sessions. Those writes
 /// would slow Cassandra down during the baseline's rounds.
@@ -61,6 +64,7 @@ struct Round {
     store_cpu_us: f64,
     whole: f64,
     fence_checks: f64,
+    rows_per_request: f64,
     /// The stored size of keys and values, in bytes per byte of message text.
     stored_bytes_per_byte: f64,
     /// The percentage of a core that the idle node used during a baseline round.
@@ -85,8 +89,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     machine::note_load(&mut report)?;
     let setup = Setup::prepare(program, args.nodes)?;
     // Warm up Cassandra's JIT compiler with the statements of both the node and the baseline.
-    setup.sends(&setup.node.public_url(), (100, 10, args.size))?;
-    setup.sends(&setup.floor.url, (100, 10, args.size))?;
+    for _ in 0..WARM_UP_TURNS {
+        setup.sends(&setup.node.public_url(), (100, WARM_UP_TURN_SECS, args.size))?;
+        setup.sends(&setup.floor.url, (100, WARM_UP_TURN_SECS, args.size))?;
+    }
     for sessions in &args.sessions {
         level(args, *sessions, &setup, &mut report)?;
     }
@@ -112,8 +118,8 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
         let other = &floors[number - 1];
         report.note(format!(
             "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU \
-             (Cassandra {:.0}, all {:.0}), {:.0} fence checks/s; baseline {:.0}/s p50 {:.2} p99 {:.2} ms \
-             {:.0} us CPU (Cassandra {:.0}, all {:.0})",
+             (Cassandra {:.0}, all {:.0}), {:.0} fence checks/s, {:.1} rows per request; \
+             baseline {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU (Cassandra {:.0}, all {:.0})",
             one.rate,
             one.p50,
             one.p99,
@@ -121,6 +127,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
             one.store_cpu_us,
             one.whole,
             one.fence_checks,
+            one.rows_per_request,
             other.rate,
             other.p50,
             other.p99,
@@ -137,20 +144,27 @@ fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Rou
     let median_of =
         |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let named = |what: &str| format!("{sessions} sessions: {what}");
-    let share = median_of(ours, |round| round.rate) / median_of(floors, |round| round.rate);
     report.headline(named("acknowledged sends"), median_of(ours, |round| round.rate), "1/s");
     report.figure(named("baseline sends"), median_of(floors, |round| round.rate), "1/s");
-    let bound =
-        if sessions >= THROUGHPUT_TARGET.1 { Bound::AtLeast(THROUGHPUT_TARGET.0) } else { Bound::None };
-    report.bounded(named("throughput relative to the baseline"), share, "ratio", bound);
-    let p50 = median_of(ours, |round| round.p50);
-    let [write, fence_check, direct] =
-        [0, 1, 2].map(|at| median(&bare.iter().map(|figures: &[f64; 3]| figures[at]).collect::<Vec<_>>()));
-    let share = median_of(ours, |round| round.rate) / direct;
-    report.headline(named("throughput relative to inserts without a server"), share, "ratio");
-    let most = 1.3 * (write + fence_check) + 0.5;
-    let bound = if sessions < THROUGHPUT_TARGET.1 { Bound::AtMost(most) } else { Bound::None };
-    report.bounded(named("acknowledgement, p50"), p50, "ms", bound);
+    let (rate_bound, latency_bound) = match sessions {
+        0..100 => (Bound::None, Bound::AtMost(1.0)),
+        100..400 => (Bound::AtLeast(1.0), Bound::None),
+        400.. => (Bound::AtLeast(1.3), Bound::None),
+    };
+    let ratios = paired_ratios(ours, floors, |round| round.rate);
+    report.ratio(named("throughput relative to the baseline"), ratios, rate_bound);
+    report.headline(named("rows per write request"), median_of(ours, |round| round.rows_per_request), "rows");
+    let driver: Vec<_> = bare
+        .iter()
+        .map(|&[write, check, rate]| Round { rate, p50: 1.3 * (write + check) + 0.5, ..Round::default() })
+        .collect();
+    let ratios = paired_ratios(ours, &driver, |round| round.rate);
+    report.ratio(named("throughput relative to inserts without a server"), ratios, Bound::None);
+    let ratios = paired_ratios(ours, &driver, |round| round.p50);
+    report.ratio(named("p50 relative to 1.3 x (write + fence check) + 0.5 ms"), ratios, latency_bound);
+    let [write, fence_check] =
+        [0, 1].map(|at| median(&bare.iter().map(|figures: &[f64; 3]| figures[at]).collect::<Vec<_>>()));
+    report.headline(named("acknowledgement, p50"), median_of(ours, |round| round.p50), "ms");
     report.figure(named("acknowledgement, p99"), median_of(ours, |round| round.p99), "ms");
     report.figure(named("baseline acknowledgement, p50"), median_of(floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
@@ -180,14 +194,17 @@ impl Setup {
     fn prepare(program: PathBuf, nodes: u8) -> anyhow::Result<Self> {
         let cluster = Cluster::start_guarded(
             ClusterLayout { first_octet: 201 },
-            Settings::with_nodes(nodes, Version::V5_0),
+            Settings {
+                compilers: Compilers::Both,
+                commitlog: CommitLog::Group,
+                ..Settings::with_nodes(nodes, Version::V5_0)
+            },
         )?;
         let points = cluster.contact_points();
         let settings = [
             ("HOLDFAST_STORE__KIND", "cassandra"),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &*points),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "datacenter1"),
-            ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true"),
         ];
         let mut schema = Command::new(holdfast_binary());
         schema.args(["schema", "apply", "--replication", &format!("datacenter1:{nodes}")]).envs(settings);
@@ -223,15 +240,15 @@ impl Setup {
     }
 
     fn node_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
-        let counters = || {
-            let metric = |name| self.node.metric(name);
-            anyhow::Ok((metric("holdfast_looks_total")?, metric("holdfast_cassandra_bytes_total")?))
-        };
-        let (fence_checks, bytes) = counters()?;
+        let before = Snapshot::fetch(self.node.ops)?;
         let mut round = self.run_round(&self.node.public_url(), self.node.pid(), what)?;
-        let after = counters()?;
-        round.fence_checks = (after.0 - fence_checks) / round.seconds;
-        round.stored_bytes_per_byte = (after.1 - bytes) / (round.sends * what.2 as f64);
+        let after = Snapshot::fetch(self.node.ops)?;
+        let added = |name: &str, label: &str| after.sum(name, label) - before.sum(name, label);
+        round.fence_checks = added("holdfast_looks_total", "") / round.seconds;
+        round.stored_bytes_per_byte =
+            added("holdfast_cassandra_bytes_total", "") / (round.sends * what.2 as f64);
+        let requests = added("holdfast_cassandra_requests_total", "kind=\"write\"");
+        round.rows_per_request = added("holdfast_cassandra_rows_total", "") / requests;
         Ok(round)
     }
 
@@ -244,7 +261,7 @@ impl Setup {
         })
     }
 
-    /// Runs one round. The caller fills in `fence_checks`, `bytes` and `idle_node`.
+    /// Runs one round. The caller fills in the figures that come from the node.
     fn run_round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = self.cpu_secs(pid)?;
         let began = now();

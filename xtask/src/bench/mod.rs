@@ -39,6 +39,7 @@ Examples:
   cargo xtask bench sends --binary /usr/local/bin/holdfast
   cargo xtask bench peers --baseline old/holdfast
   cargo xtask bench conversations --baseline old/holdfast
+  cargo xtask bench conversations --six-nodes
   cargo xtask bench center --baseline old/holdfast
   cargo xtask bench center --agents 10000 --open 100000
   cargo xtask bench sockets --count 9000

@@ -10,7 +10,7 @@ use super::beside::{fsync, postgres};
 use super::server::{Center, Server};
 use super::{bench_dir, machine};
 use crate::machine::cpu_secs;
-use crate::report::{Bound, Report, median};
+use crate::report::{Bound, Report, median, paired_ratios};
 
 /// The number of agents who receive the messages.
 const AGENTS: u32 = 10;
@@ -109,16 +109,22 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "%",
     );
     report.figure("server memory at the end", middle(|node| node.resident_bytes) / 1e6, "MB");
-    report.figure("raw disk: grouped appends with fdatasync", median(&disk), "1/s");
-    report.figure("sends per grouped append", rate / median(&disk), "ratio");
+    let own: Vec<_> = rounds.iter().map(|node| node.round).collect();
+    add_comparisons(&mut report, &own, &disk, &inserts);
+    Ok(report)
+}
+
+fn add_comparisons(report: &mut Report, own: &[Round], disk: &[f64], inserts: &[Round]) {
+    let sends: Vec<_> = own.iter().map(|round| round.messages_per_sec).collect();
+    report.figure("raw disk: grouped appends with fdatasync", median(disk), "1/s");
+    report.ratio("sends per grouped append", paired_ratios(&sends, disk, |rate| *rate), Bound::None);
     if !inserts.is_empty() {
         let (rates, waits): (Vec<_>, Vec<_>) =
             inserts.iter().map(|insert| (insert.messages_per_sec, insert.p50_ms)).unzip();
         report.figure("PostgreSQL: single inserts", median(&rates), "1/s");
         report.figure("PostgreSQL: latency, p50", median(&waits), "ms");
-        report.figure("sends per PostgreSQL insert", rate / median(&rates), "ratio");
+        report.ratio("sends per PostgreSQL insert", paired_ratios(&sends, &rates, |rate| *rate), Bound::None);
     }
-    Ok(report)
 }
 
 /// Writes a configuration whose agents can take all sessions.

@@ -23,7 +23,7 @@ use super::idle::ensure_file_limit;
 use super::server::{Center, Server};
 use super::{bench_dir, existing_file, holdfast_binary};
 use crate::machine;
-use crate::report::{Bound, Report};
+use crate::report::{Bound, Report, paired_ratios};
 
 /// One in this many agents starts with an open chat and a parked conversation.
 const AGENTS_PER_FILLED_DESK: usize = 5;
@@ -45,15 +45,24 @@ pub struct Args {
     /// of the binary's release
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
+    /// Rounds of every run [default: 1, or 3 with --baseline]
+    #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
+    rounds: Option<u32>,
     /// Instead measure what automatic assignment adds, with this many open conversations in the inbox
     #[arg(long, conflicts_with = "baseline")]
     open: Option<usize>,
 }
 
+const PER_DESK_FIGURES: [&str; 3] = ["quiet CPU", "busy CPU", "memory"];
+
+/// The [`PER_DESK_FIGURES`] of each round, for one binary and one number of agents.
+type Rounds = Vec<[f64; 3]>;
+
 /// Measures one binary with one number of agents.
 struct Run<'a> {
     report: &'a mut Report,
     agents: usize,
+    round: u32,
     is_baseline: bool,
     phase: Duration,
 }
@@ -64,25 +73,46 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("center");
     machine::note_load(&mut report)?;
     let baseline = args.baseline.as_deref().map(existing_file).transpose()?;
-    for (binary, is_baseline) in [(holdfast_binary(), false)].into_iter().chain(baseline.map(|it| (it, true)))
-    {
-        let mut smallest = None;
-        for &agents in &args.agents {
-            let mut run =
-                Run { report: &mut report, agents, is_baseline, phase: Duration::from_secs(args.seconds) };
+    let binaries: Vec<_> = [holdfast_binary()].into_iter().chain(baseline).collect();
+    let phase = Duration::from_secs(args.seconds);
+    let mut results = vec![[Rounds::new(), Rounds::new()]; args.agents.len()];
+    for round in 1..=args.rounds.unwrap_or(if args.baseline.is_some() { 3 } else { 1 }) {
+        for (&agents, by_binary) in args.agents.iter().zip(&mut results) {
             if let Some(open) = args.open {
-                run.measure_assignment(open)?;
+                Run { report: &mut report, agents, round, is_baseline: false, phase }
+                    .measure_assignment(open)?;
                 continue;
             }
-            match (run.measure(&binary), smallest) {
-                (Ok(per_desk), None) => smallest = Some(per_desk),
-                (Ok(per_desk), Some(smallest)) => run.compare(per_desk, smallest),
-                (Err(error), _) if is_baseline => run.report.note(format!("the baseline failed: {error:#}")),
-                (Err(error), _) => return Err(error),
+            // Neither binary always runs first.
+            for at in (0..binaries.len()).map(|turn| (round as usize + turn) % binaries.len()) {
+                let mut run = Run { report: &mut report, agents, round, is_baseline: at == 1, phase };
+                by_binary[at].push(run.measure_or_note_failure(&binaries[at])?);
             }
         }
     }
+    add_ratios(&mut report, &args.agents, &results);
     Ok(report)
+}
+
+fn add_ratios(report: &mut Report, sizes: &[usize], results: &[[Rounds; 2]]) {
+    for (size, (agents, [ours, baseline])) in sizes.iter().zip(results).enumerate() {
+        for (at, name) in PER_DESK_FIGURES.into_iter().enumerate() {
+            if size > 0 && !ours.is_empty() {
+                let growth = paired_ratios(ours, &results[0][0], |round| round[at]);
+                report.ratio(
+                    format!("{agents} agents: growth of {name} per desk"),
+                    growth,
+                    Bound::AtMost(1.5),
+                );
+            }
+            if !baseline.is_empty() {
+                let is_limited = name != "memory" && size + 1 == sizes.len();
+                let bound = if is_limited { Bound::AtMost(1.0) } else { Bound::None };
+                let ratios = paired_ratios(ours, baseline, |round| round[at]);
+                report.ratio(format!("{agents} agents: {name} relative to the baseline"), ratios, bound);
+            }
+        }
+    }
 }
 
 fn queue_of(desk: usize) -> String {
@@ -141,21 +171,21 @@ fn run_at_interval(
 impl Run<'_> {
     /// Records a figure. The limit `most` is not applied to the baseline binary.
     fn record_figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
-        let name =
-            format!("{}{} agents: {name}", if self.is_baseline { "baseline, " } else { "" }, self.agents);
+        let binary = if self.is_baseline { "baseline, " } else { "" };
+        let name = format!("round {}, {binary}{} agents: {name}", self.round, self.agents);
         eprintln!("    {name}: {value:.2} {unit}");
         let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::AtMost);
         self.report.bounded(name, value, unit, bound);
     }
 
-    fn compare(&mut self, per_desk: [f64; 3], smallest: [f64; 3]) {
-        for (at, name) in ["quiet CPU", "busy CPU", "memory"].into_iter().enumerate() {
-            self.record_figure(
-                &format!("growth of {name} per desk"),
-                per_desk[at] / smallest[at],
-                "times",
-                Some(1.5),
-            );
+    /// A failure of the baseline is not an error. Its figures are then NaN.
+    fn measure_or_note_failure(&mut self, binary: &Path) -> anyhow::Result<[f64; 3]> {
+        match self.measure(binary) {
+            Err(error) if self.is_baseline => {
+                self.report.note(format!("the baseline failed: {error:#}"));
+                Ok([f64::NAN; 3])
+            }
+            result => result,
         }
     }
 

@@ -20,10 +20,12 @@ use super::{bench_dir, existing_file, holdfast_binary};
 use crate::drill::testbed;
 use crate::load::center;
 use crate::machine::{self, cpu_secs};
-use crate::report::{Bound, Report, median};
+use crate::report::{Bound, Report, median, paired_ratios};
 
 /// The required conversations per CPU second, relative to the baseline.
 const SPEEDUP_MIN: f64 = 1.0;
+/// The most store requests per conversation on six nodes, relative to three.
+const REQUEST_GROWTH_MAX: f64 = 1.2;
 /// The most statements for one conversation, without fence checks.
 const STATEMENTS_PER_SESSION_MAX: f64 = 120.0;
 /// The wait for the statistics and the indexes.
@@ -35,6 +37,9 @@ pub struct Args {
     /// The binary of the release to compare with
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
+    /// Instead compare the store requests per conversation on six nodes with those on three
+    #[arg(long, conflicts_with = "baseline")]
+    six_nodes: bool,
     /// Rounds for each release; the medians are checked
     #[arg(long, default_value_t = 3)]
     rounds: usize,
@@ -73,23 +78,25 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "--rounds, --clients and --each must be positive"
     );
     let mut report = Report::new("conversations");
-    let mut releases = vec![("this build", holdfast_binary(), Vec::new())];
+    let mut releases = vec![("this build", holdfast_binary(), 3, Vec::new())];
     if let Some(baseline) = &args.baseline {
-        releases.push(("baseline", existing_file(baseline)?, Vec::new()));
+        releases.push(("baseline", existing_file(baseline)?, 3, Vec::new()));
+    } else if args.six_nodes {
+        releases.push(("six nodes", holdfast_binary(), 6, Vec::new()));
     }
     machine::note_load(&mut report)?;
     let settings =
         Settings { compilers: Compilers::Both, ..Settings::with_nodes(args.servers, Version::V5_0) };
     let servers = cassandra::Cluster::start_guarded(ClusterLayout { first_octet: 201 }, settings)?;
     for _ in 0..args.warm_up {
-        run_round(args, &holdfast_binary(), &servers)?;
+        run_round(args, &holdfast_binary(), 3, &servers)?;
     }
     for number in 0..args.rounds {
         // Cassandra speeds up as its JIT compiles, so neither release always runs second.
         for turn in 0..releases.len() {
             let at = (number + turn) % releases.len();
-            let (name, binary, rounds) = &mut releases[at];
-            let figures = run_round(args, binary, &servers)?;
+            let (name, binary, node_count, rounds) = &mut releases[at];
+            let figures = run_round(args, binary, *node_count, &servers)?;
             let [nodes, store, statements, ..] = figures;
             report.note(format!(
                 "{name}: {nodes:.1} ms on the nodes, {store:.1} ms on Cassandra, {statements:.0} statements"
@@ -97,30 +104,46 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
             rounds.push(figures);
         }
     }
-    let mut rates = Vec::new();
-    for (name, _, rounds) in &releases {
+    for (index, (name, _, _, rounds)) in releases.iter().enumerate() {
         for (at, (what, unit)) in FIGURES.into_iter().enumerate() {
             let value = median(&rounds.iter().map(|figures| figures[at]).collect::<Vec<_>>());
-            let bound = if what == "statements" && rates.is_empty() {
+            let bound = if what == "statements" && index == 0 {
                 Bound::AtMost(STATEMENTS_PER_SESSION_MAX)
             } else {
                 Bound::None
             };
             report.bounded(format!("{name}: {what} per conversation"), value, unit, bound);
         }
-        let rate = median(&rounds.iter().map(|[nodes, store, ..]| 1e3 / (nodes + store)).collect::<Vec<_>>());
+        let rate = median(&rounds.iter().map(conversations_per_cpu_sec).collect::<Vec<_>>());
         report.headline(format!("{name}: conversations per CPU second"), rate, "1/s");
-        rates.push(rate);
     }
-    if let [ours, baseline] = rates[..] {
-        report.bounded("relative to the baseline", ours / baseline, "ratio", Bound::AtLeast(SPEEDUP_MIN));
+    match &releases[..] {
+        [(.., three), (.., six)] if args.six_nodes => {
+            let ratios = paired_ratios(six, three, |[.., requests, checks]| requests + checks);
+            let bound = Bound::AtMost(REQUEST_GROWTH_MAX);
+            report.ratio("requests and fence checks, six nodes relative to three", ratios, bound);
+        }
+        [(.., ours), (.., baseline)] => {
+            let ratios = paired_ratios(ours, baseline, conversations_per_cpu_sec);
+            report.ratio("relative to the baseline", ratios, Bound::AtLeast(SPEEDUP_MIN));
+        }
+        _ => {}
     }
     Ok(report)
 }
 
+fn conversations_per_cpu_sec([nodes, store, ..]: &Figures) -> f64 {
+    1e3 / (nodes + store)
+}
+
 /// The cost of one conversation, including the nodes' polling in the meantime.
-fn run_round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
-    let nodes = Nodes::start(args, binary, servers)?;
+fn run_round(
+    args: &Args,
+    binary: &Path,
+    node_count: u8,
+    servers: &cassandra::Cluster,
+) -> anyhow::Result<Figures> {
+    let nodes = Nodes::start(args, binary, node_count, servers)?;
     let slots = nodes.cluster.0.plan.nodes.iter().cycle().take(args.clients).enumerate();
     let mut clients =
         slots.map(|(number, slot)| Client::sign_in(number, *slot)).collect::<Result<Vec<_>, _>>()?;
@@ -149,10 +172,11 @@ struct Nodes {
 }
 
 impl Nodes {
-    fn start(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Self> {
+    fn start(args: &Args, binary: &Path, count: u8, servers: &cassandra::Cluster) -> anyhow::Result<Self> {
         let store = Store::on_servers(servers.contact_points(), args.servers, "conversations");
         store.apply_schema(binary, true)?;
-        let plan = testbed::plan_cluster(bench_dir().join("conversations"), (binary.to_owned(), store), 3)?;
+        let plan =
+            testbed::plan_cluster(bench_dir().join("conversations"), (binary.to_owned(), store), count)?;
         let (key, key_hash) = key::generate(binary)?;
         let file = bench_dir().join("conversations.toml");
         std::fs::write(&file, client::center(args.clients, &center::password_hash(binary)?, &key_hash))?;

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::System;
 use crate::bench::beside::round::Round;
-use crate::report::{Bound, Report, median};
+use crate::report::{Bound, Report, median, min_median_max, paired_ratios};
 
 /// Holdfast's rate relative to PostgreSQL's.
 const POSTGRES_TARGET: Bound = Bound::AtLeast(2.0);
@@ -18,22 +18,17 @@ pub struct Series {
 
 impl Series {
     pub fn min_median_max_rates(&self) -> [f64; 3] {
-        let rates = self.rounds.iter().map(|round| round.messages_per_sec);
-        [
-            rates.clone().fold(f64::NAN, f64::min),
-            self.median(|round| round.messages_per_sec),
-            rates.fold(f64::NAN, f64::max),
-        ]
+        min_median_max(&self.rounds.iter().map(|round| round.messages_per_sec).collect::<Vec<_>>())
     }
 
     fn median(&self, figure: fn(&Round) -> f64) -> f64 {
         median(&self.rounds.iter().map(figure).collect::<Vec<_>>())
     }
 
-    /// Holdfast's median divided by this system's, if Holdfast ran and this is another system.
-    fn holdfast_ratio(&self, all: &[Self], figure: fn(&Round) -> f64) -> Option<f64> {
+    /// Holdfast's figure relative to this system's, if Holdfast ran and this is another system.
+    fn holdfast_ratio(&self, all: &[Self], figure: fn(&Round) -> f64) -> Option<[f64; 3]> {
         let holdfast = all.iter().find(|series| series.system == System::Holdfast)?;
-        (self.system != System::Holdfast).then(|| holdfast.median(figure) / self.median(figure))
+        (self.system != System::Holdfast).then(|| paired_ratios(&holdfast.rounds, &self.rounds, figure))
     }
 }
 
@@ -62,23 +57,24 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
             System::Holdfast | System::Redis | System::Ejabberd => Bound::None,
         };
         if let Some(ratio) = series.holdfast_ratio(all, |round| round.messages_per_sec) {
-            report.bounded(format!("rate relative to {name}"), ratio, "ratio", rate_target);
+            report.ratio(format!("rate relative to {name}"), ratio, rate_target);
         }
         if let Some(ratio) = series.holdfast_ratio(all, |round| round.cpu_cost.server_us) {
-            report.headline(format!("server CPU per message relative to {name}"), ratio, "ratio");
+            report.ratio(format!("server CPU per message relative to {name}"), ratio, Bound::None);
         }
     }
 }
 
 pub fn markdown_table(all: &[Series]) -> String {
     let mut table = String::from(
-        "| System | Messages/s (range) | Median; p99 | Server CPU per message | Client CPU | Holdfast's lead |\n\
+        "| System | Messages/s (range) | Median; p99 | Server CPU per message | Client CPU | Holdfast's lead (range) |\n\
          |---|---|---|---|---|---|\n",
     );
     for series in all {
         let [lowest, rate, highest] = series.min_median_max_rates().map(format_thousands);
-        let ratio =
-            series.holdfast_ratio(all, |round| round.messages_per_sec).map(|ratio| format!("{ratio:.2} "));
+        let ratio = series
+            .holdfast_ratio(all, |round| round.messages_per_sec)
+            .map(|[min, median, max]| format!("{median:.2} ({min:.2} to {max:.2}) "));
         // Writing to a `String` cannot fail.
         let _ = writeln!(
             table,
@@ -130,22 +126,22 @@ mod tests {
 
     #[test]
     fn targets_apply_to_the_rates_of_postgres_and_the_baseline() {
-        assert!(!is_missed(&[holdfast(), series(System::Postgres, &[15_025.0], 1.0)]));
-        assert!(is_missed(&[holdfast(), series(System::Postgres, &[15_100.0], 99.0)]));
-        assert!(!is_missed(&[holdfast(), series(System::Baseline(0), &[30_050.0], 1.0)]));
-        assert!(is_missed(&[holdfast(), series(System::Baseline(0), &[30_100.0], 99.0)]));
-        assert!(!is_missed(&[holdfast(), series(System::Redis, &[90_000.0], 1.0)]));
+        assert!(!is_missed(&[holdfast(), series(System::Postgres, &[15_025.0; 3], 1.0)]));
+        assert!(is_missed(&[holdfast(), series(System::Postgres, &[15_100.0; 3], 99.0)]));
+        assert!(!is_missed(&[holdfast(), series(System::Baseline(0), &[30_050.0; 3], 1.0)]));
+        assert!(is_missed(&[holdfast(), series(System::Baseline(0), &[30_100.0; 3], 99.0)]));
+        assert!(!is_missed(&[holdfast(), series(System::Redis, &[90_000.0; 3], 1.0)]));
         assert!(!is_missed(&[series(System::Postgres, &[15_000.0], 1.0)]));
     }
 
     #[test]
     fn the_table_shows_median_range_and_ratio() {
-        let table = markdown_table(&[holdfast(), series(System::Redis, &[60_100.0], 8.0)]);
+        let table = markdown_table(&[holdfast(), series(System::Redis, &[60_100.0; 3], 8.0)]);
         assert_eq!(
             table.lines().skip(2).collect::<Vec<_>>(),
             [
                 "| Holdfast | 30,050 (900 to 40,000) | 2.0 ms; 9.0 ms | 30 µs | 10 µs | |",
-                "| Redis streams | 60,100 (60,100 to 60,100) | 2.0 ms; 9.0 ms | 8 µs | 10 µs | 0.50 |",
+                "| Redis streams | 60,100 (60,100 to 60,100) | 2.0 ms; 9.0 ms | 8 µs | 10 µs | 0.50 (0.01 to 0.67) |",
             ]
         );
     }
