@@ -4,6 +4,7 @@ use holdfast_provider_simulator::{Kind, Phone};
 use serde_json::{Value, json};
 
 use super::support::Harness;
+use crate::admin::support::{account_toml, admin};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -103,4 +104,22 @@ async fn a_tagged_live_chat_is_first_among_the_waiting_and_its_customer_does_not
     .await;
     assert_eq!((&entry["priority_tag"], &entry["language"]), (&json!("vip"), &json!("fr")));
     assert!(customers[2].events().await.iter().all(|event| event["priority"] != 20));
+}
+
+#[tokio::test]
+async fn a_waiting_chat_that_an_agent_cannot_read_does_not_name_its_tag() {
+    let tables = "[tag.vip]\npriority = 20\n[queue.pool]\nunit = 'demo'\npull = true\n\
+                  [service.pool]\nunit = 'demo'\nqueue = 'pool'\n";
+    let account = account_toml("pia", "agent", "demo");
+    let node = crate::admin::support::start(&format!("{tables}{account}queues = ['pool']\n")).await;
+    let pia = Agent::sign_in(&node, "pia").await;
+    let customer = Customer::create(&node, "pool").await;
+    let tags = admin(&node, "POST", &format!("/v1/sessions/{}/tags", customer.session));
+    tags.json(&json!({"add": ["vip"]})).send().await.ok_json();
+    let entry = until("the tagged chat", || async {
+        let page = pia.request("GET", "/v1/inbox?view=waiting").send().await.ok_json();
+        Some(page["entries"][0].clone()).filter(|entry| entry["priority"] == 20)
+    })
+    .await;
+    assert_eq!((&entry["readable"], &entry["priority_tag"]), (&json!(false), &Value::Null));
 }

@@ -53,7 +53,9 @@ impl InboxRow {
             return inbox.urgency.as_ref().map_or((0, None), |it| (it.priority, it.top_tag.as_deref()));
         }
         let waiting = self.live.as_ref().filter(|line| line.waiting_since.is_some());
-        waiting.map_or((0, None), |line| (line.priority, line.priority_tag.as_deref()))
+        waiting.map_or((0, None), |line| {
+            (line.priority, line.priority_tag.as_deref().filter(|_| self.is_readable))
+        })
     }
 
     pub(crate) fn customer_name(&self) -> Option<&str> {

@@ -87,6 +87,20 @@ async fn a_new_email_opens_no_history_until_the_customer_writes_however_often_it
 }
 
 #[tokio::test]
+async fn a_contacts_tag_ranks_a_new_email_only_after_the_customer_writes() {
+    let shop = Shop::start_with("team", "[tag.debtor]\npriority = 10\n").await;
+    History::of_cleo(&shop).await.tag_as_debtor(&shop).await;
+    let session = session_of(&shop.start_email(&shop.ann, CLEO, "Hello", json!({})).await);
+    shop.event(&session, "identified").await;
+    let path = format!("/v1/inbox/{session}");
+    let row = async || shop.ann.request("GET", &path).send().await.ok_json();
+    let unanswered = row().await;
+    assert!(unanswered["priority"].is_null() && unanswered["priority_tag"].is_null(), "{unanswered}");
+    assert_eq!(shop.answer(CLEO, "Hello", "It is me").await, session);
+    until("the priority", || async { (row().await["priority_tag"] == "debtor").then_some(()) }).await;
+}
+
+#[tokio::test]
 async fn a_reopening_by_a_supervisor_opens_nothing_to_the_agent_who_started_the_thread() {
     let shop = Shop::start("team").await;
     let history = History::of_cleo(&shop).await;

@@ -3,6 +3,7 @@
 use holdfast_base::types::Audience;
 use holdfast_base::types::routing::TagPriority;
 use holdfast_config::center::Center;
+use holdfast_config::center::integrations::BindSource;
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::Urgency;
@@ -11,7 +12,9 @@ use crate::session::{DecisionContext, Phase, Session};
 impl Session {
     /// Its own tags and its contact's. Typing another person's address adds none, and neither does another unit.
     fn effective_tag_names(&self, center: &Center) -> Vec<String> {
-        let mut tags = self.contact_tags();
+        let is_unanswered =
+            self.is_started_by_staff() && !self.has_customer_participated(BindSource::ContactId, center);
+        let mut tags = if is_unanswered { Vec::new() } else { self.contact_tags() };
         tags.retain(|tag| center.tags.get(tag).is_some_and(|known| known.is_for(self.unit())));
         tags.extend_from_slice(&self.tags.names);
         tags

@@ -27,7 +27,11 @@ fn invalid(problem: impl Into<String>) -> Rejection {
 
 impl Session {
     /// Whether the customer takes part. Staff can address anyone, so that proves nothing until they get a reply.
-    fn has_customer_participated(&self, source: BindSource, center: &Center) -> bool {
+    pub(in crate::session::decide) fn has_customer_participated(
+        &self,
+        source: BindSource,
+        center: &Center,
+    ) -> bool {
         let Some(init) = self.init.as_deref() else { return false };
         let is_agents_choice = match init.creator {
             Actor::Party(_) => return true,

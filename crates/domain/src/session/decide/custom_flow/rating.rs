@@ -126,8 +126,12 @@ impl Session {
 
     /// Whether staff wrote the first email, so that the recipient has asked for nothing.
     pub(super) fn is_unsolicited_email(&self) -> bool {
+        self.is_started_by_staff() && self.is_on_email()
+    }
+
+    pub(in crate::session::decide) fn is_started_by_staff(&self) -> bool {
         let is_by_staff = self.init.as_ref().is_some_and(|init| matches!(init.creator, Actor::Staff(_)));
-        (is_by_staff || self.data.contains_key(STARTED_BY_KEY)) && self.is_on_email()
+        is_by_staff || self.data.contains_key(STARTED_BY_KEY)
     }
 }
 
