@@ -19,6 +19,11 @@ const LISTED_TOTAL: usize = 600;
 const FULL_SCAN_PROFILES_MAX: usize = 2_000;
 const CONCURRENT_READS: usize = 64;
 
+/// `None` stands for all units, including those that the configuration no longer has.
+fn is_in_scope(contact: &Contact, units: Option<&[String]>) -> bool {
+    units.is_none_or(|units| contact.is_visible_in(units))
+}
+
 impl ContactReader {
     /// Searches the contacts of the given units. Identifier matches come first, then full-name matches, then
     /// prefix matches. In a prefix match, each word of `name` starts a word of the contact's name. If nothing
@@ -27,10 +32,10 @@ impl ContactReader {
         &self,
         identifiers: &[Identifier],
         name: Option<&str>,
-        units: &[String],
+        units: Option<&[String]>,
     ) -> Result<Vec<Contact>, ReadError> {
         let is_former_holder =
-            |contact: &Contact| contact.is_visible_in(units) && contact.has_replaced(identifiers);
+            |contact: &Contact| is_in_scope(contact, units) && contact.has_replaced(identifiers);
         let former = async {
             self.collect(self.listed_under(identifiers, CONTACTS_PER_TERM_MAX).await?, is_former_holder).await
         };
@@ -42,13 +47,13 @@ impl ContactReader {
         &self,
         identifiers: &[Identifier],
         name: Option<&str>,
-        units: &[String],
+        units: Option<&[String]>,
     ) -> Result<Vec<Contact>, ReadError> {
         let listed = self.listed_under(identifiers, CONTACTS_PER_TERM_MAX);
         let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.has_identifier(one));
         let Some(name) = name else {
             return self
-                .collect(listed.await?, |contact| contact.is_visible_in(units) && is_holder(contact))
+                .collect(listed.await?, |contact| is_in_scope(contact, units) && is_holder(contact))
                 .await;
         };
         let whole = SearchTerm::new(name, Vec::new());
@@ -69,7 +74,7 @@ impl ContactReader {
             names::matches(held, name) || (has_prefix && words.iter().all(|word| word.matches_name(held)))
         };
         let is_wanted = |contact: &Contact| {
-            contact.is_visible_in(units)
+            is_in_scope(contact, units)
                 && (is_holder(contact) || whole.matches(contact) || contact.names().iter().any(is_named))
         };
         self.collect_or_scan(listed, is_indexed, is_wanted).await
@@ -81,7 +86,7 @@ impl ContactReader {
         &self,
         readings: &[Identifier],
         typed: &str,
-        units: &[String],
+        units: Option<&[String]>,
     ) -> Result<Vec<Contact>, ReadError> {
         let exact = self.search(readings, None, units).await?;
         let Some(term) = SearchTerm::national_number(typed).filter(|_| exact.is_empty()) else {
@@ -89,7 +94,7 @@ impl ContactReader {
         };
         let (listings, is_indexed) = self.candidates(&[&term]).await?;
         let listed = ranked(&listings);
-        let is_wanted = |contact: &Contact| contact.is_visible_in(units) && term.matches_phone(contact);
+        let is_wanted = |contact: &Contact| is_in_scope(contact, units) && term.matches_phone(contact);
         self.collect_or_scan(listed, is_indexed, is_wanted).await
     }
 
@@ -97,7 +102,7 @@ impl ContactReader {
     pub async fn matching_any(
         &self,
         terms: &[SearchTerm],
-        units: &[String],
+        units: Option<&[String]>,
     ) -> Result<Vec<Contact>, ReadError> {
         // Also search for the full name, which can be rare even if each of its words is common.
         let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
@@ -107,9 +112,8 @@ impl ContactReader {
         if listings[..terms.len()].iter().filter(|listing| !listing.is_complete).count() < 2 {
             listings.truncate(terms.len());
         }
-        let is_wanted = |contact: &Contact| {
-            contact.is_visible_in(units) && terms.iter().any(|term| term.matches(contact))
-        };
+        let is_wanted =
+            |contact: &Contact| is_in_scope(contact, units) && terms.iter().any(|term| term.matches(contact));
         self.collect_or_scan(ranked(&listings), is_indexed, is_wanted).await
     }
 

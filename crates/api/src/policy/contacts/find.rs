@@ -20,12 +20,12 @@ const SEARCH_PARAMS: [(&str, Option<IdentifierKind>); 4] = [
     ("customer", Some(IdentifierKind::CustomerNumber)),
 ];
 
-/// The contacts of these units that match the request's search parameter.
+/// The contacts that match the request's search parameter, of these units or else of all, even removed ones.
 pub async fn find_contacts(
     reader: &ContactReader,
     center: &Center,
     params: &Params,
-    units: &[String],
+    units: Option<&[String]>,
 ) -> Result<Vec<holdfast_domain::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
     let mut identifiers = typed_identifiers(center, kind, term);

@@ -259,7 +259,8 @@ impl ContactUser {
 
     /// The contacts that match the request's search parameter. This is audited.
     pub async fn search(&self, params: &Params) -> Result<Vec<ContactSummary>, Problem> {
-        let found = find_contacts(&self.router.contacts(), &self.center, params, &self.readable).await?;
+        let found =
+            find_contacts(&self.router.contacts(), &self.center, params, Some(&self.readable[..])).await?;
         self.state.audit_access(
             &self.staff.audit_event("contact_search").detail(format!("{} found", found.len())),
             true,

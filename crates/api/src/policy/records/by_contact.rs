@@ -47,9 +47,9 @@ pub async fn linked_sessions(
     // Earlier releases joined strangers under a placeholder.
     identifiers.retain(|one| policy.is_identifying(key, &one.value));
     let contacts = if kind == IdentifierKind::Phone && policy.is_identifying(key, &value.form_decoded) {
-        reader.search_phone(&identifiers, &value.literal, units).await
+        reader.search_phone(&identifiers, &value.literal, Some(units)).await
     } else {
-        reader.search(&identifiers, None, units).await
+        reader.search(&identifiers, None, Some(units)).await
     };
     for contact in contacts.map_err(unavailable)? {
         let limit = PER_PART_MAX.saturating_sub(found.len());
@@ -79,7 +79,7 @@ impl TextQuery {
 
     /// The query for the index, in which each part also matches the conversations of the contacts that it finds.
     pub async fn for_index(&self, reader: &ContactReader, units: &[String]) -> Result<Query, Problem> {
-        let contacts = reader.matching_any(&self.terms, units).await.map_err(unavailable)?;
+        let contacts = reader.matching_any(&self.terms, Some(units)).await.map_err(unavailable)?;
         let mut reads = Vec::new();
         for contact in &contacts {
             reads.push(reader.listed_sessions(contact, units, SESSIONS_PER_PART_MAX));

@@ -41,10 +41,9 @@ async fn search_all_contacts(
         Some(id) => reader.contact(id).await.map_err(unavailable)?,
         None => None,
     };
-    let units: Vec<_> = center.units.keys().cloned().collect();
     let mut found = match named {
         Some(contact) => vec![contact],
-        None => find_contacts(&reader, &center, &params, &units).await?,
+        None => find_contacts(&reader, &center, &params, None).await?,
     };
     for name in ["q", "email", "phone", "customer"] {
         let identifiers = params.raw_value(name).map(|term| typed_identifiers(&center, None, term));

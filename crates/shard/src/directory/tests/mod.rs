@@ -123,7 +123,7 @@ impl TestNode {
     }
 
     async fn search(&self, identifiers: &[Identifier], name: Option<&str>) -> Vec<Contact> {
-        self.node.router.contacts().search(identifiers, name, &[UNIT.into()]).await.unwrap()
+        self.node.router.contacts().search(identifiers, name, Some(&[UNIT.to_owned()])).await.unwrap()
     }
 
     /// A contact's whole history, read in pages of two: session numbers and item titles.

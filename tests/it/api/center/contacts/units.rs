@@ -216,3 +216,19 @@ async fn only_the_privacy_search_finds_the_claims_that_a_service_does_not_trust(
         assert!(found(&staff, "/v1/contacts", term).await.is_empty(), "{term}");
     }
 }
+
+#[tokio::test]
+async fn the_privacy_search_finds_the_contacts_of_a_removed_unit() {
+    let old =
+        "[unit.old]\ntitle = 'Old'\n[queue.old]\nunit = 'old'\n[service.old]\nunit = 'old'\nqueue = 'old'\n";
+    let node = NodePlan::new().center(&(center() + old)).start().await;
+    let admin = Agent::with_token(&node, ADMIN_KEY);
+    customer(&node, "old", json!({"email": "ida@example.com"})).await;
+    let search = async |term: &str| found(&admin, "/v1/admin/contacts", term).await;
+    let contacts =
+        until("the contact", || async { Some(search("ida@example.com").await).filter(|it| !it.is_empty()) })
+            .await;
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    node.ops_request("PUT", "/v1/config").header("if-match", &version).text(center()).send().await.ok_json();
+    assert_eq!(search("ida@example.com").await, contacts);
+}
