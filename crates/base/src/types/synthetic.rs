@@ -13,6 +13,12 @@ pub fn is_test_name(name: &str) -> bool {
     name == DRILL_NAME || name == CANARY_NAME
 }
 
+/// Whether it is the service of a drill or the canary. A shop's own service may have the same name.
+#[must_use]
+pub fn is_test_service(service: &str, unit: &str) -> bool {
+    is_test_name(service) && unit == service
+}
+
 /// Whether `holdfast drill` adds this entry when it is missing.
 #[must_use]
 pub fn is_drill_entry(section: &str, name: &str) -> bool {

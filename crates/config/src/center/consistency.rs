@@ -24,7 +24,7 @@ pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
         problems.extend(errors.into_iter().filter_map(|(key, message)| {
             Some(SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message?))
         }));
-        problems.extend(check_webhooks(center, name).map(|message| at.problem(message)));
+        problems.extend(check_webhooks(center, name, &service.unit).map(|message| at.problem(message)));
     }
     if let Some((_, at)) = findings.references.tables("tag").nth(TAGS_MAX) {
         problems.push(at.problem(format!("is one too many: at most {TAGS_MAX} tags are allowed")));
@@ -125,8 +125,8 @@ fn check_resume_email(center: &Center, service: &Service) -> Option<String> {
         .then(|| format!("requires {}", missing.join(" and ")))
 }
 
-fn check_webhooks(center: &Center, service: &str) -> Option<String> {
-    let count = center.subscriptions().filter(|(_, subscription)| subscription.covers(service)).count();
+fn check_webhooks(center: &Center, service: &str, unit: &str) -> Option<String> {
+    let count = center.subscriptions().filter(|(_, subscription)| subscription.covers(service, unit)).count();
     (count > WEBHOOKS_PER_SERVICE_MAX).then(|| {
         format!(
             "has {count} webhooks with `events`, but at most {WEBHOOKS_PER_SERVICE_MAX} may cover one service"

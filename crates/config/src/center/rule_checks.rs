@@ -29,9 +29,13 @@ pub(super) fn check(center: &Center, findings: &mut Findings) {
             }
         }
     }
-    let excess = center.services.keys().find_map(|service| {
-        let (name, _) =
-            center.rules.all().iter().filter(|(_, it)| it.covers(service)).nth(RULES_PER_SERVICE_MAX)?;
+    let excess = center.services.iter().find_map(|(service, Service { unit, .. })| {
+        let (name, _) = center
+            .rules
+            .all()
+            .iter()
+            .filter(|(_, it)| it.covers(service, unit))
+            .nth(RULES_PER_SERVICE_MAX)?;
         let message =
             format!("is one too many: service `{service}` may have at most {RULES_PER_SERVICE_MAX} rules");
         Some(location(name)?.problem(message))
@@ -60,7 +64,7 @@ fn check_rule(center: &Center, rule: &Rule) -> Vec<Finding> {
 }
 
 fn covered<'a>(center: &'a Center, rule: &'a Rule) -> impl Iterator<Item = (&'a String, &'a Service)> {
-    center.services.iter().filter(|(name, _)| rule.covers(name))
+    center.services.iter().filter(|(name, service)| rule.covers(name, &service.unit))
 }
 
 /// A disabled agent is only a warning, so that an account can be locked at once.

@@ -56,7 +56,7 @@ impl Session {
             })
         };
         let is_assigned = self.inbox_assignee().is_some();
-        rule.covers(self.service())
+        rule.covers(self.service(), self.unit())
             && (rule.from.is_empty() || rule.from.iter().any(is_from))
             && (is_verified || !rule.verified)
             && (rule.channels.is_empty() || origin.is_some_and(|it| rule.channels.contains(&it.name)))

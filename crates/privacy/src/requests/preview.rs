@@ -299,8 +299,12 @@ impl Privacy {
 
 /// The tables of `center.toml` through which a service's conversations can leave Holdfast.
 fn integrations_of(center: &Center, service: &str) -> Vec<String> {
+    let unit = center.services.get(service).map(|service| &service.unit);
     let subscribed = center.webhooks.iter().filter(|(_, webhook)| {
-        webhook.subscription.as_ref().is_some_and(|subscription| subscription.covers(service))
+        webhook
+            .subscription
+            .as_ref()
+            .is_some_and(|subscription| subscription.covers(service, unit.map_or("", String::as_str)))
     });
     let flow = center.services.get(service).and_then(|service| center.flows.get(service.flow.as_ref()?));
     let steps = flow.into_iter().flat_map(|flow| &flow.steps).filter_map(|step| match &step.verb {
@@ -319,7 +323,6 @@ fn integrations_of(center: &Center, service: &str) -> Vec<String> {
     let webhooks = subscribed.map(|(name, _)| format!("webhook.{name}"));
     let mut all: Vec<String> =
         webhooks.chain(steps).chain(shared.into_iter().flatten().map(str::to_owned)).collect();
-    let unit = center.services.get(service).map(|service| &service.unit);
     for action in
         center.actions.values().filter(|action| unit.is_some_and(|unit| action.units.contains(unit)))
     {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::JournalId;
-use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_base::types::synthetic::{CANARY_NAME, DRILL_NAME};
 use holdfast_store::rows::{Row, Rows};
 
 use super::datasets::{ClosedSession, IntervalEntry};
@@ -14,7 +14,7 @@ use super::{Dataset, ExportError};
 use crate::aggregate::Summary;
 use crate::reports::local::Period;
 use crate::reports::table::Cell;
-use crate::reports::{IntervalRow, Quarter};
+use crate::reports::{Dimensions, IntervalRow, Quarter};
 use crate::rows::Range;
 use crate::rows::intervals::{parse_journal, quarter_range};
 use crate::stored::read_summary;
@@ -49,7 +49,7 @@ pub struct DatasetReader {
 }
 
 impl DatasetReader {
-    /// Only the rows of `units` are read; `None` reads those of all units.
+    /// Only the rows of `units` are read; `None` reads those of all units, except a drill's.
     #[must_use]
     pub fn new(
         rows: Arc<dyn Rows>,
@@ -95,10 +95,7 @@ impl DatasetReader {
         let entries: Vec<_> = interval
             .cells()
             .filter(|(dimensions, _)| dimensions.is_conversation_total() == wants_totals)
-            .filter(|(dimensions, _)| {
-                dimensions.unit != CANARY_NAME
-                    && self.units.as_ref().is_none_or(|units| units.contains(&dimensions.unit))
-            })
+            .filter(|(dimensions, _)| is_exported(dimensions, self.units.as_ref()))
             .map(|(dimensions, vector)| IntervalEntry {
                 zone: self.period.zone(),
                 quarter,
@@ -117,5 +114,36 @@ impl DatasetReader {
         let closure = summary.closed.filter(|closure| Quarter::containing(closure.at.0) == quarter);
         let closed = closure.map(|closure| ClosedSession { totals, summary: &summary, closure });
         Ok(closed.map_or_else(Vec::new, |closed| self.dataset.rows(&closed)))
+    }
+}
+
+fn is_exported(dimensions: &Dimensions, units: Option<&BTreeSet<String>>) -> bool {
+    let Dimensions { unit, service, .. } = dimensions;
+    // The rows of an agent's states have no service.
+    let is_drill = unit == DRILL_NAME && service.as_ref().is_none_or(|service| service == DRILL_NAME);
+    unit != CANARY_NAME && units.map_or(!is_drill, |units| units.contains(unit))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_drill_is_exported_only_if_its_unit_is_named() {
+        let named = BTreeSet::from(["drill".to_owned(), "shop".to_owned()]);
+        for (unit, service, expected) in [
+            ("drill", Some("drill"), false),
+            ("drill", None, false),
+            ("drill", Some("inbox"), true),
+            ("shop", Some("drill"), true),
+        ] {
+            let dimensions = Dimensions {
+                unit: unit.to_owned(),
+                service: service.map(str::to_owned),
+                ..Dimensions::default()
+            };
+            assert_eq!(is_exported(&dimensions, None), expected, "{unit} {service:?}");
+            assert!(is_exported(&dimensions, Some(&named)));
+        }
     }
 }

@@ -78,7 +78,7 @@ async fn replay(
     caller.rights().require(Permission::ReplayWebhook)?;
     let subscription = center.subscription(&name).ok_or(Code::NoWebhook)?;
     let check = |summary: &Summary| {
-        if !subscription.covers(&summary.head.service) {
+        if !subscription.covers(&summary.head.service, &summary.head.unit) {
             return Err(Problem::malformed(
                 "session",
                 "`session` must belong to one of the webhook's `services`.",

@@ -5,7 +5,7 @@ use std::fmt;
 
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
-use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_base::types::synthetic::is_test_service;
 use holdfast_text::normalize::fold_name;
 use holdfast_text::phrases::Phrases;
 
@@ -156,8 +156,9 @@ pub struct Rule {
 impl Rule {
     /// Whether it runs in this service.
     #[must_use]
-    pub fn covers(&self, service: &str) -> bool {
-        (self.services.is_empty() && service != CANARY_NAME) || self.services.iter().any(|own| own == service)
+    pub fn covers(&self, service: &str, unit: &str) -> bool {
+        (self.services.is_empty() && !is_test_service(service, unit))
+            || self.services.iter().any(|own| own == service)
     }
 
     /// How many of its effects work only in the inbox.

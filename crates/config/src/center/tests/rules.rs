@@ -110,6 +110,28 @@ webhook.all = {{ url = "https://crm.example.com/", secret = "whsec_{secret}", ev
 "#
     ));
     let (rule, webhook) = (&center.rules.all()[0].1, center.subscription("all").expect("a subscription"));
-    assert!(rule.covers("shop") && webhook.covers("shop"));
-    assert!(!rule.covers("holdfast-canary") && !webhook.covers("holdfast-canary"));
+    assert!(rule.covers("shop", "shop") && webhook.covers("shop", "shop"));
+    assert!(
+        !rule.covers("holdfast-canary", "holdfast-canary")
+            && !webhook.covers("holdfast-canary", "holdfast-canary")
+    );
+}
+
+#[test]
+fn rules_and_webhooks_cover_a_drill_only_if_they_name_its_service() {
+    let secret = "A".repeat(32);
+    for (services, covers_drill) in [("", false), (r#", services = ["drill"]"#, true)] {
+        let center = good(&format!(
+            r#"{}
+service.drill = {{ unit = "drill", queue = "drill" }}
+rule.a = {{ when = "message", add_tags = ["refund"]{services} }}
+webhook.a = {{ url = "https://crm.example.com/", secret = "whsec_{secret}", events = ["message"]{services} }}
+"#,
+            BASE.replace("unit = { ", r#"unit = { drill.title = "Drills", "#)
+                .replace("queue = { ", r#"queue = { drill.unit = "drill", "#)
+        ));
+        let (rule, webhook) = (&center.rules.all()[0].1, center.subscription("a").expect("a subscription"));
+        assert_eq!([rule.covers("drill", "drill"), webhook.covers("drill", "drill")], [covers_drill; 2]);
+        assert!(rule.covers("drill", "shop") && webhook.covers("drill", "shop"));
+    }
 }

@@ -141,7 +141,9 @@ impl DecisionContext<'_> {
     /// wait for the directory too.
     pub(crate) fn first_contact_rule(&self, service: &str) -> Option<usize> {
         let mut all = self.center.rules.all().iter();
-        all.position(|(_, rule)| !rule.disabled && rule.covers(service) && self.reads_contact(rule))
+        all.position(|(_, rule)| {
+            !rule.disabled && rule.covers(service, &self.service.unit) && self.reads_contact(rule)
+        })
     }
 
     pub(crate) fn reads_contact(&self, rule: &Rule) -> bool {

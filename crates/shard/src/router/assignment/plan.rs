@@ -56,7 +56,9 @@ fn unknown_language_queues(center: &Center) -> BTreeSet<&String> {
     let mut queues = BTreeSet::new();
     for (name, service) in &center.services {
         let targets: Vec<&String> = (center.rules.all().iter())
-            .filter(|(_, rule)| !rule.disabled && !rule.languages.is_empty() && rule.covers(name))
+            .filter(|(_, rule)| {
+                !rule.disabled && !rule.languages.is_empty() && rule.covers(name, &service.unit)
+            })
             .filter_map(|(_, rule)| rule.queue.as_ref())
             .collect();
         if !targets.is_empty() && !targets.contains(&&service.queue) {

@@ -11,7 +11,7 @@ use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::{self, Moment};
 use holdfast_audit::Outcome;
 use holdfast_base::limits::CENTER_CONFIG_BYTES;
-use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_base::types::synthetic::is_test_service;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config_editor::{Caller, Edit, Finding, Proposal, Snapshot};
 use holdfast_domain::session::rules::RuleReplay;
@@ -225,7 +225,10 @@ async fn examine(
     else {
         return Ok(None);
     };
-    if scan.state.service() == CANARY_NAME {
+    let (service, unit) = (scan.state.service(), scan.state.unit());
+    if is_test_service(service, unit)
+        && !version.center().rules.all().iter().any(|(_, rule)| rule.covers(service, unit))
+    {
         return Ok(None);
     }
     let mut replay = RuleReplay::new(id);

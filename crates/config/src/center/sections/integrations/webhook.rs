@@ -1,7 +1,7 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use holdfast_base::limits;
-use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_base::types::synthetic::is_test_service;
 use holdfast_text::normalize::did_you_mean;
 
 use super::credentials::{check_signing_secret, endpoint};
@@ -65,8 +65,9 @@ impl Subscription {
 
     /// Whether it receives the conversations of this service.
     #[must_use]
-    pub fn covers(&self, service: &str) -> bool {
-        (self.services.is_empty() && service != CANARY_NAME) || self.services.iter().any(|own| own == service)
+    pub fn covers(&self, service: &str, unit: &str) -> bool {
+        (self.services.is_empty() && !is_test_service(service, unit))
+            || self.services.iter().any(|own| own == service)
     }
 }
 

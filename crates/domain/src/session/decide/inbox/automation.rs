@@ -150,7 +150,10 @@ impl<'a> DecisionBuilder<'a> {
         }
         for position in positions.extract_if(.., |position| *position >= first) {
             let (name, rule) = &all[position];
-            if !deferred.contains(name) && !rule.disabled && rule.covers(self.state.service()) {
+            if !deferred.contains(name)
+                && !rule.disabled
+                && rule.covers(self.state.service(), self.state.unit())
+            {
                 let report = RuleApplied { is_deferred: true, ..MatchedRule::new(name, rule).report };
                 self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
             }

@@ -137,8 +137,9 @@ impl DecisionBuilder<'_> {
             return;
         }
         let center = self.rules.center;
-        let service = self.state.service();
-        let subscribed = center.subscriptions().filter(|(_, subscription)| subscription.covers(service));
+        let (service, unit) = (self.state.service(), self.state.unit());
+        let subscribed =
+            center.subscriptions().filter(|(_, subscription)| subscription.covers(service, unit));
         let targets = subscribed.take(WEBHOOK_TARGETS_MAX).map(|(name, subscription)| DeliveryTarget {
             event_types: subscription.events.clone(),
             sees_staff_events: subscription.for_staff,
