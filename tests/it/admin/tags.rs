@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
+use super::revoked::post_config;
 use super::support::{account_toml, admin, audit_entries, start};
 use crate::support::Agent;
 use crate::support::http::HttpResponse;
-use crate::support::node::{NodePlan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 
 const UNITS: &str = "
 [unit.bikes]
@@ -57,4 +58,23 @@ async fn a_tag_does_not_raise_the_storage_level() {
     let sue = Agent::sign_in(&node, "sue").await;
     assert_eq!(create(&sue, json!({"title": "Outage", "priority": 10})).await.error_code(), "level_too_low");
     create(&sue, json!({"title": "Outage"})).await.ok_json();
+}
+
+#[tokio::test]
+async fn another_title_does_not_get_the_name_of_a_deleted_tag() {
+    let node = start("").await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    for (deleted, new) in [("Задержка", "返金"), ("VIP золото", "VIP долг")] {
+        let name = create(&sue, json!({"title": deleted})).await.ok_json()["tag"].clone();
+        let edits = json!({"edits": [{"section": "tag", "name": name, "delete": true}]});
+        post_config(&node, "changes", edits).await.ok_json();
+        assert_ne!(create(&sue, json!({"title": new})).await.ok_json()["tag"], name);
+    }
+}
+
+#[tokio::test]
+async fn a_tag_of_only_some_units_is_not_returned_as_one_for_all() {
+    let node = start(UNITS).await;
+    let created = create(&Agent::with_token(&node, API_KEY), json!({"title": "Outage"})).await;
+    assert_eq!((created.status, &created.json()["field"]), (422, &json!("title")));
 }

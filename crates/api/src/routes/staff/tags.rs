@@ -3,7 +3,7 @@
 use axum::Json;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::Center;
-use holdfast_config::center::version::VersionSource;
+use holdfast_config::center::version::{VersionSource, text_hash};
 use holdfast_config_editor::{Edit, Proposal};
 use holdfast_text::normalize::{fold_name, searchable, single_line};
 use serde::{Deserialize, Serialize};
@@ -19,6 +19,7 @@ use crate::routes::admin::config::{ConfigError, ConsoleMode, Submission, submit}
 /// Attempts to store the tag while others change the configuration.
 const SAVE_ATTEMPTS_MAX: usize = 3;
 const NAME_CHARS_MAX: usize = 48;
+const TITLE_HASH_DIGITS: usize = 6;
 /// The storage level of `priority`. Storing the key would raise a lower one, which only an admin may do.
 const PRIORITY_STORAGE_LEVEL: u32 = 7;
 
@@ -45,13 +46,20 @@ struct CreatedTag {
 }
 
 impl NewTag {
-    /// The tag with this title in one of the units, if an earlier request has created it.
+    /// The tag with this title in all of the units, if an earlier request has created it.
     fn find_existing(&self, center: &Center, units: &[String]) -> Result<Option<String>, Problem> {
         let title = fold_name(&self.title);
-        let found = center.tags.iter().find(|(name, tag)| {
+        let namesakes = center.tags.iter().filter(|(name, tag)| {
             fold_name(tag.title.as_ref().unwrap_or(name)) == title
                 && (units.is_empty() || units.iter().any(|unit| tag.is_for(unit)))
         });
+        let found = namesakes.clone().find(|(_, tag)| {
+            tag.units.is_empty() || !units.is_empty() && units.iter().all(|unit| tag.is_for(unit))
+        });
+        if found.is_none() && namesakes.count() > 0 {
+            let detail = "A tag with this title exists in some units. An admin can add the others to it.";
+            return Err(Problem::field(Code::Malformed, "title", detail));
+        }
         if found.is_some_and(|(_, tag)| tag.priority != self.priority) {
             let detail = "A tag with this title exists. Only an admin can change its priority.";
             return Err(Problem::field(Code::Malformed, "title", detail));
@@ -59,13 +67,18 @@ impl NewTag {
         Ok(found.map(|(name, _)| name.clone()))
     }
 
-    /// "Late delivery" becomes `late-delivery`, with a number if that is taken.
+    /// "Late delivery" becomes `late-delivery`. A deleted tag's name stays on conversations and contacts, so
+    /// another title must not get it: a name that omits characters has a hash, and a taken one the new version.
     fn unused_name(&self, center: &Center) -> String {
         let start: String = searchable(&self.title).chars().take(NAME_CHARS_MAX).collect();
         let words = start.split(|one: char| !one.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
         let words: Vec<&str> = words.collect();
-        let stem = if words.is_empty() { "tag".to_owned() } else { words.join("-") };
-        let (mut name, mut number) = (stem.clone(), 1);
+        let mut stem = if words.is_empty() { "tag".to_owned() } else { words.join("-") };
+        let title = fold_name(&self.title);
+        if title.replace(' ', "-") != stem {
+            stem = format!("{stem}-{}", &text_hash(&title)[..TITLE_HASH_DIGITS]);
+        }
+        let (mut name, mut number) = (stem.clone(), center.version);
         while center.tags.contains_key(&name) {
             number += 1;
             name = format!("{stem}-{number}");
