@@ -149,8 +149,11 @@ impl Overwrite {
         }
         let mut lost = deltas(&self.before_console.outline.values, &self.last_console.outline.values);
         lost.retain(|delta| {
+            let versions = [&self.last_console, &self.before_console];
+            let unit =
+                versions.into_iter().find_map(|it| it.center().unit_of_entry(delta.section, delta.name));
             values::get(&self.applied_file.outline.values, &delta.path()) != delta.to
-                && !synthetic::is_drill_entry(delta.section, delta.name)
+                && !synthetic::is_drill_entry(delta.section, delta.name, unit)
                 && changed.contains(&entry_path(delta.section, delta.name).join("."))
         });
         lost

@@ -175,10 +175,8 @@ impl Snapshot {
         })
     }
 
-    /// A shop's own queue or service may be named `drill`.
     fn is_synthetic(&self, section: &str, name: &str) -> bool {
-        synthetic::is_drill_entry(section, name)
-            && self.outline.values[section][name]["unit"].as_str().is_none_or(|unit| unit == name)
+        synthetic::is_drill_entry(section, name, self.center().unit_of_entry(section, name))
     }
 
     fn index(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {

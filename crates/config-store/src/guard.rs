@@ -98,9 +98,12 @@ fn canary_unit_grant(center: &Center) -> Option<String> {
 
 /// Whether a key belongs to an entry that `holdfast drill` maintains. The operator's files may lack such an
 /// entry or have an older form of it, and must still apply.
-fn is_synthetic(path: &str) -> bool {
+fn is_synthetic(path: &str, active: &Center, new: &Center) -> bool {
     let mut parts = path.split('.');
-    parts.next().zip(parts.next()).is_some_and(|(section, name)| synthetic::is_drill_entry(section, name))
+    parts.next().zip(parts.next()).is_some_and(|(section, name)| {
+        let unit = active.unit_of_entry(section, name).or_else(|| new.unit_of_entry(section, name));
+        synthetic::is_drill_entry(section, name, unit)
+    })
 }
 
 /// A file may leave the administration to a key. Nobody can sign in to the console with one.
@@ -202,9 +205,13 @@ async fn discarded_changes(
     }
     let before = versions::version(store, centers, start).await?.unwrap_or_default();
     let bytes = AGENT_TABLE_BYTES * active.agents.len().max(new.agents.len());
-    let changes = parse_off_thread(store.1, bytes, move || center::discarded_changes(&before, &active, &new));
+    let compare = move || {
+        let mut changes = center::discarded_changes(&before, &active, &new);
+        changes.retain(|change| !is_synthetic(&change.path, &active, &new));
+        changes
+    };
+    let changes = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
-    let changes = changes.await.ok_or_else(stopping)?.into_iter();
-    Ok(changes.filter(|change| !is_synthetic(&change.path)).map(describe).collect())
+    Ok(changes.into_iter().map(describe).collect())
 }

@@ -202,3 +202,10 @@ async fn only_a_start_after_a_kill_records_a_gap() {
     let gaps = audit_entries(&node, "action=gap").await;
     assert_eq!(gaps.iter().map(|gap| &gap["detail"]).collect::<Vec<_>>(), ["the node did not stop cleanly"]);
 }
+
+#[tokio::test]
+async fn a_file_does_not_discard_changes_to_a_shops_own_service_named_drill() {
+    let node = start("[queue.drill]\nunit = 'demo'\n[service.drill]\nunit = 'demo'\nqueue = 'drill'\n").await;
+    set(&node, "service", "drill", json!({"greeting": "Which drill?"})).await.ok_json();
+    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "service.drill.greeting");
+}

@@ -19,11 +19,12 @@ pub fn is_test_service(service: &str, unit: &str) -> bool {
     is_test_name(service) && unit == service
 }
 
-/// Whether `holdfast drill` adds this entry when it is missing.
+/// Whether `holdfast drill` adds this entry when it is missing. `unit` is that of a queue or service, because
+/// a shop's own may have the same name.
 #[must_use]
-pub fn is_drill_entry(section: &str, name: &str) -> bool {
+pub fn is_drill_entry(section: &str, name: &str, unit: Option<&str>) -> bool {
     match section {
-        "unit" | "queue" | "service" => is_test_name(name),
+        "unit" | "queue" | "service" => is_test_name(name) && unit.is_none_or(|unit| unit == name),
         "flow" => name == CANARY_NAME,
         "agent" => matches!(name.strip_prefix(DRILL_AGENT_PREFIX), Some("-1" | "-2" | "-3" | "-4")),
         _ => false,

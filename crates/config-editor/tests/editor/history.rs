@@ -145,3 +145,14 @@ fn neither_a_rollback_nor_an_undo_restores_any_kind_of_access() {
         }
     }
 }
+
+#[test]
+fn a_queue_named_drill_counts_as_overwritten_unless_it_is_the_drills() {
+    for (unit, count) in [("u", 1), ("drill", 0)] {
+        let queue = format!("[unit.drill]\ntitle = 'D'\n[queue.drill]\nunit = '{unit}'\n");
+        let file = Arc::new(snapshot_with(&queue));
+        let last_console = Arc::new(snapshot_with(&format!("{queue}pull = true\n")));
+        let overwrite = Overwrite { before_console: file.clone(), last_console, applied_file: file };
+        assert_eq!(overwrite.lost_changes().change_count, count, "{unit}");
+    }
+}

@@ -198,10 +198,20 @@ impl Center {
         self.units.keys().filter(|unit| !synthetic::is_test_name(unit)).cloned().collect()
     }
 
+    /// The unit of a queue or service.
+    #[must_use]
+    pub fn unit_of_entry(&self, section: &str, name: &str) -> Option<&str> {
+        match section {
+            "queue" => self.queues.get(name).map(|queue| queue.unit.as_str()),
+            "service" => self.services.get(name).map(|service| service.unit.as_str()),
+            _ => None,
+        }
+    }
+
     /// Whether a drill has added this agent, who can see only its test conversations.
     #[must_use]
     pub fn is_drill_agent(&self, name: &str) -> bool {
-        synthetic::is_drill_entry("agent", name)
+        synthetic::is_drill_entry("agent", name, None)
             && self.units.get(synthetic::DRILL_NAME).is_some_and(|unit| unit.reads.is_empty())
             && self.agents.get(&AgentId(name.to_owned())).is_some_and(|agent| {
                 agent.roles == [super::StaffRole::Agent] && agent.units == [synthetic::DRILL_NAME]
