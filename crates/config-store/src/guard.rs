@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
+use holdfast_base::types::AgentId;
 use holdfast_base::types::synthetic::{self, CANARY_NAME};
 use holdfast_config::center::version::{ForceLevel, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
@@ -142,10 +143,14 @@ async fn restored_access(
     let bytes = AGENT_TABLE_BYTES * active.agents.len().max(new.agents.len());
     let compare = move || {
         let mut gained = new.grants_beyond(&active);
-        // Each drill replaces its agents' password, so an exported file has an older one.
-        gained.retain(
-            |grant| !matches!(&grant.table_path[..], [kind, name] if kind == "agent" && new.is_drill_agent(name)),
-        );
+        // Each drill replaces its agents' password, and a file without them removes them. Only disabling one
+        // is a deliberate revocation.
+        gained.retain(|grant| match &grant.table_path[..] {
+            [kind, name] if kind == "agent" && new.is_drill_agent(name) => {
+                grant.key == "disabled" && active.agents.contains_key(&AgentId(name.clone()))
+            }
+            _ => true,
+        });
         gained
     };
     let gained = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;

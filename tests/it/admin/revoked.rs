@@ -209,3 +209,14 @@ async fn a_file_does_not_discard_changes_to_a_shops_own_service_named_drill() {
     set(&node, "service", "drill", json!({"greeting": "Which drill?"})).await.ok_json();
     check(&node.run_cli(&["apply", "center.toml"]).await, 1, "service.drill.greeting");
 }
+
+#[tokio::test]
+async fn a_file_restores_a_deleted_drill_agent_but_enables_no_disabled_one() {
+    let agent = "holdfast-drill-1";
+    let node =
+        start(&format!("[unit.drill]\ntitle = 'Drills'\n{}", account_toml(agent, "agent", "drill"))).await;
+    delete(&node, "agent", agent).await;
+    check(&node.run_cli(&["apply", "center.toml"]).await, 0, "version 3 is active");
+    set(&node, "agent", agent, json!({"disabled": true})).await.ok_json();
+    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "holdfast-drill-1.disabled: restores access");
+}
