@@ -68,7 +68,7 @@ impl NewTag {
     }
 
     /// "Late delivery" becomes `late-delivery`. A deleted tag's name stays on conversations and contacts, so
-    /// another title must not get it: a name that omits characters has a hash, and a taken one the new version.
+    /// another title must not get it: a lossy name gets a hash, and a taken one the new version.
     fn unused_name(&self, center: &Center) -> String {
         let start: String = searchable(&self.title).chars().take(NAME_CHARS_MAX).collect();
         let words = start.split(|one: char| !one.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
