@@ -2,6 +2,7 @@
 //! never detects.
 
 use holdfast_config::center::Rule;
+use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::templates::{SPEAKS_FUNCTION, arguments_of};
 use holdfast_text::{date, language};
 
@@ -47,6 +48,16 @@ impl Session {
     pub(super) fn routed_queue<'a>(&self, queue: &'a str, rules: &DecisionContext<'a>) -> &'a str {
         let chosen = self.line.rule_queue.as_ref().filter(|_| queue == rules.service.queue);
         chosen.and_then(|name| rules.center.queues.get_key_value(name)).map_or(queue, |(name, _)| name)
+    }
+
+    pub(super) fn step_queue<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a str> {
+        let StepAction::Queue(line) = &self.custom_step(rules)?.verb else { return None };
+        Some(&line.queue)
+    }
+
+    /// Whether a transfer or a flow step has chosen the queue, which takes precedence over the language.
+    pub(super) fn has_explicit_queue(&self, rules: &DecisionContext<'_>) -> bool {
+        self.line.is_transferred || self.step_queue(rules).is_some_and(|queue| queue != rules.service.queue)
     }
 }
 

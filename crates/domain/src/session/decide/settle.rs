@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
-use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::{Monitoring, ServiceText};
 use holdfast_config::flow::{self, Command};
 
@@ -209,10 +208,7 @@ impl Session {
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
             rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
         };
-        let heading = match self.custom_step(rules) {
-            Some(Step { verb: StepAction::Queue(line), .. }) => &line.queue,
-            Some(_) | None => &rules.service.queue,
-        };
+        let heading = self.step_queue(rules).unwrap_or(&rules.service.queue);
         let heading = rules.center.queues.get_key_value(self.routed_queue(heading, rules));
         let (queue, (waiting, staffed)) = match heading.filter(|(name, _)| **name != rules.service.queue) {
             Some((name, queue)) => (queue, rules.queues.length_and_staffing(name)),

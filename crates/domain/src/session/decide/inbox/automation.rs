@@ -342,7 +342,9 @@ impl<'a> DecisionBuilder<'a> {
             return;
         }
         if let Some(queue) = &rule.queue {
-            if current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
+            let is_overruled =
+                !rule.languages.is_empty() && !rule.escalates() && self.state.has_explicit_queue(self.rules);
+            if is_overruled || current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
             let Ok((queue, priority)) = self.destination(&Target::Queue(queue.clone())) else {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_config::center::{Source, parse};
+use holdfast_config::center::{Service, Source, parse};
 
 use crate::session::event::*;
 use crate::session::input::Act;
@@ -16,7 +16,7 @@ const FINNISH: &str = "Hyvää päivää, tilaukseni ei ole vieläkään saapunu
 const RULES: &str = r#"
 unit.main.title = "Main"
 queue = { support.unit = "main", billing.unit = "main" }
-service.chat = { unit = "main", queue = "support" }
+service.chat = { unit = "main", queue = "support", async = true }
 rule.france = { when = "message", languages = ["fr", "fi"], queue = "billing" }
 rule.germany = { when = "message", languages = ["de"], queue = "support" }
 "#;
@@ -157,6 +157,27 @@ fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
         play.take_over();
         assert_eq!(queues(&play), ["support", "billing"]);
         assert_eq!(play.session.queue_and_wait_start(), Some(("billing", since)));
+    }
+}
+
+#[test]
+fn a_rule_in_the_inbox_keeps_the_queue_of_a_step_or_a_transfer() {
+    let flow = |queue: &str| with(&format!("[flow]\nmain = [{{ step = 'agent', queue = '{queue}' }}]"));
+    let center = parse(&[Source { name: "center.toml", text: RULES }]).unwrap();
+    for (mut play, first, script) in [
+        (flow("billing"), GERMAN, ""),
+        (Harness::new(), GERMAN, "+0s eve reserved\n+0s eve accepts\n+0s eve transfers billing"),
+        // Here the rule moves it.
+        (flow("support"), "ok", ""),
+    ] {
+        play.service = Service { flow: play.service.flow.take(), ..center.services["chat"].clone() };
+        play.service.features.inbox = Some(true);
+        let mut play = start(routing(play), first);
+        play.script(script).script("+0s customer disconnects");
+        play.advance_to(play.now.plus(play.service.timers.leave_after));
+        assert!(play.session.inbox().is_some(), "{}{}", play.transcript(), play.output);
+        send(&mut play, FRENCH);
+        assert_eq!(play.session.last_queue(), Some("billing"), "{}", play.transcript());
     }
 }
 
