@@ -54,8 +54,10 @@ impl Session {
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
             EventKind::UserdataChanged { set, removed } => {
+                let guess = self.guess_behind_rule_queue();
                 self.data.extend(set.iter().map(|(key, value)| (key.clone(), value.clone())));
                 self.data.retain(|key, _| !removed.contains(key));
+                self.drop_rule_queue_if_wrong(guess);
             }
             EventKind::Step { step, state } => self.apply_step(event, step, state),
             EventKind::Queued { queue, priority, since, requirements } => {

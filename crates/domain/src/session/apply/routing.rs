@@ -3,6 +3,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, ReservationId, Time};
+use holdfast_text::language;
 
 use crate::session::event::{Event, OfferEnd, ReservationCommand, Target};
 use crate::session::{AcceptedOffer, PendingCommand, Phase, QueueEntry, Session};
@@ -58,6 +59,17 @@ impl Session {
     pub(super) fn apply_concluded(&mut self, event: &Event, reservation: ReservationId, agent: &AgentId) {
         self.line.work.take_if(|work| work.reservation == reservation);
         self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Release);
+    }
+
+    pub(super) fn guess_behind_rule_queue(&self) -> Option<String> {
+        let is_guessed = self.line.rule_queue.is_some() && self.known_language().is_none();
+        is_guessed.then(|| self.language().to_owned())
+    }
+
+    pub(super) fn drop_rule_queue_if_wrong(&mut self, guess: Option<String>) {
+        if guess.is_some_and(|guess| !language::is_same(&guess, self.language())) {
+            self.line.rule_queue = None;
+        }
     }
 
     pub(super) fn apply_transferred(&mut self, target: &Target) {

@@ -55,6 +55,15 @@ impl Session {
         Some(&line.queue)
     }
 
+    /// The queue that the flow asked for, before a rule replaced it with `current`.
+    pub(super) fn requested_queue<'a>(&self, current: &'a str, rules: &DecisionContext<'a>) -> &'a str {
+        let is_target = |rule: &Rule| !rule.languages.is_empty() && rule.queue.as_deref() == Some(current);
+        let is_replaced = |queue: &&str| {
+            *queue == rules.service.queue && rules.center.rules.all().iter().any(|(_, rule)| is_target(rule))
+        };
+        self.step_queue(rules).filter(is_replaced).unwrap_or(current)
+    }
+
     /// Whether a transfer or a flow step has chosen the queue, which takes precedence over the language.
     pub(super) fn has_explicit_queue(&self, rules: &DecisionContext<'_>) -> bool {
         self.line.is_transferred || self.step_queue(rules).is_some_and(|queue| queue != rules.service.queue)

@@ -118,7 +118,8 @@ impl Session {
             self.line.queue_entry.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
         // A flow keeps the queue of its step, unless a rule has replaced it.
         if self.flow_position(rules).is_some()
-            && (self.line.is_transferred || self.routed_queue(&place.queue, rules) == place.queue)
+            && (self.line.is_transferred
+                || self.routed_queue(self.requested_queue(&place.queue, rules), rules) == place.queue)
         {
             return None;
         }

@@ -7,11 +7,13 @@ use holdfast_config::center::{Service, Source, parse};
 
 use crate::session::event::*;
 use crate::session::input::Act;
+use crate::session::language::{CHOSEN_KEY, GUESS_KEY};
 use crate::session::tests::flows::with;
 use crate::session::tests::play::{Harness, replay, session_init};
 
 const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
 const FRENCH: &str = "Je suis déçue parce que le colis que vous avez envoyé est cassé.";
+const ENGLISH: &str = "Hello, my order has still not arrived, and I would like to know where it is.";
 const FINNISH: &str = "Hyvää päivää, tilaukseni ei ole vieläkään saapunut, voisitteko auttaa minua?";
 const RULES: &str = r#"
 unit.main.title = "Main"
@@ -157,6 +159,24 @@ fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
         play.take_over();
         assert_eq!(queues(&play), ["support", "billing"]);
         assert_eq!(play.session.queue_and_wait_start(), Some(("billing", since)));
+    }
+}
+
+#[test]
+fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
+    for (guess, text, expected) in [
+        ("de", FRENCH, vec!["support", "billing"]),
+        ("fr", GERMAN, vec!["billing", "support"]),
+        ("fr", ENGLISH, vec!["billing", "support"]),
+        ("fr-CA", FRENCH, vec!["billing"]),
+    ] {
+        for play in [Harness::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
+            let data = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), guess.to_owned())).into();
+            let mut play = create(routing(play), SessionInit { data, ..session_init() }, "ok");
+            send(&mut play, text);
+            play.take_over();
+            assert_eq!(queues(&play), expected, "{guess}: {text}");
+        }
     }
 }
 
