@@ -118,15 +118,15 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
     /// # Errors
     /// The conversation is open, the customer may not reopen it, or an owner does not respond.
     pub async fn reopen(self, session: SessionId, party: PartyId) -> Result<Response, RequestError> {
-        let mut last = head_without_old_address(self.summary(session).await?);
-        if last.channel.is_some() {
+        let mut last = without_old_address(self.summary(session).await?);
+        if last.head.channel.is_some() {
             // Only the channel continues its threads, and no token is valid for its customer.
             return Err(Rejection::NoSession.into());
         }
-        if !self.center.services.get(&last.service).is_some_and(|service| service.asynchronous.enabled) {
+        if !self.center.services.get(&last.head.service).is_some_and(|service| service.asynchronous.enabled) {
             return Err(Rejection::NotAsync.into());
         }
-        if last.closed_at.is_none() {
+        if last.head.closed_at.is_none() {
             return Err(Rejection::SessionOpen.into());
         }
         let mut nick = self.nick_of(session, party).await?;
@@ -138,8 +138,8 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
                     continue;
                 }
                 Err(RequestError::Rejected(Rejection::NoSession)) => {
-                    if last.id != session {
-                        nick = self.nick_of(last.id, CUSTOMER_PARTY).await?;
+                    if last.head.id != session {
+                        nick = self.nick_of(last.head.id, CUSTOMER_PARTY).await?;
                     }
                     match self.create(next, &last, nick.clone()).await {
                         // A concurrent request created it with other data.
@@ -152,7 +152,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             if summary.head.closed_at.is_none() {
                 return existing_successor_response(&summary);
             }
-            (next, last) = (successor_id(&self.hasher, next), head_without_old_address(summary));
+            (next, last) = (successor_id(&self.hasher, next), without_old_address(summary));
         }
         Err(Rejection::ReopenExpired.into())
     }
@@ -181,10 +181,9 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         let mut contact = head.contact_attributes.clone();
         contact.retain(|key, _| key == language::CONTACT_ATTRIBUTE);
         contact.extend(address.map(|address| ("email".to_owned(), address.to_owned())));
-        let language =
-            Some(language::resolve(&data, &head.contact_attributes).to_owned()).filter(|it| !it.is_empty());
-        let mut data: BTreeMap<_, _> =
-            language.map(|it| (language::CHOSEN_KEY.to_owned(), it)).into_iter().collect();
+        let known = language::known(&data, &head.contact_attributes).cloned();
+        let mut data = language::inherited_guess(&data, &head.contact_attributes);
+        data.extend(known.map(|tag| (language::CHOSEN_KEY.to_owned(), tag)));
         data.insert(email::CONTINUED_SESSION_KEY.to_owned(), closed.to_string());
         data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT_KEY.to_owned(), agent.0)));
         let by = Actor::Party(CUSTOMER_PARTY);
@@ -244,7 +243,13 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         Ok(allowed.ok_or(Rejection::NotAllowed)?.nick)
     }
 
-    async fn create(&self, session: SessionId, last: &Head, nick: String) -> Result<Receipt, RequestError> {
+    async fn create(
+        &self,
+        session: SessionId,
+        previous: &Summary,
+        nick: String,
+    ) -> Result<Receipt, RequestError> {
+        let Summary { head: last, data, .. } = previous;
         let service = self.center.services.get(&last.service).ok_or(Rejection::NotAsync)?;
         let within = service.asynchronous.reopen_within;
         if last.closed_at.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
@@ -253,7 +258,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         if !service.anonymous && last.signed_subject.is_none() {
             return Err(Rejection::NotAllowed.into());
         }
-        let reopened = last.continuation();
+        let reopened = last.continuation(data);
         let by = Actor::Party(CUSTOMER_PARTY);
         let init = SessionInit {
             service: last.service.clone(),
@@ -262,7 +267,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             contact_attributes: last.contact_attributes.clone(),
             signed_subject: last.signed_subject.clone(),
             creator: by.clone(),
-            data: BTreeMap::new(),
+            data: language::inherited_guess(data, &last.contact_attributes),
             reopened: Some(Box::new(reopened)),
             channel: None,
             has_excerpt: false,
@@ -275,17 +280,18 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
     }
 }
 
-/// A closed conversation's head, without an email address from its form that has since been corrected.
-fn head_without_old_address(Summary { mut head, data, recipient, .. }: Summary) -> Head {
-    let current = Session::reply_address(&data, &head.contact_attributes).map(str::to_owned);
+/// A closed conversation's summary, without an email address from its form that has since been corrected.
+fn without_old_address(mut summary: Summary) -> Summary {
+    let Summary { head, data, recipient, .. } = &mut summary;
+    let current = Session::reply_address(data, &head.contact_attributes).map(str::to_owned);
     if Session::reply_address(&BTreeMap::new(), &head.contact_attributes)
         .is_some_and(|it| Some(it) != current.as_deref())
     {
         head.contact_attributes.retain(|key, _| key != "email" && key != "mail");
-        let usable = current.filter(|_| recipient.is_some_and(|it| it.has_usable_email));
+        let usable = current.filter(|_| recipient.as_ref().is_some_and(|it| it.has_usable_email));
         head.contact_attributes.extend(usable.map(|address| ("email".to_owned(), address)));
     }
-    head
+    summary
 }
 
 fn existing_successor_response(summary: &Summary) -> Result<Response, RequestError> {

@@ -9,7 +9,7 @@ use super::resume::Email;
 use super::support::{Harness, SERVICE};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::http::http_request;
-use crate::support::node::{NodePlan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -111,6 +111,33 @@ async fn the_text_or_the_contact_replaces_the_browsers_language_but_not_a_chosen
         let events = page["events"].as_array().expect("events");
         let replaced = events.iter().find_map(|event| event["set"]["customer.language"].as_str());
         assert_eq!(replaced.unwrap_or("en-US"), language, "{body}");
+    }
+}
+
+#[tokio::test]
+async fn the_browsers_language_stays_a_guess_in_the_next_conversation() {
+    let tables = format!("{}[service.later]\nunit = 'demo'\nqueue = 'support'\nasync = true\n", center());
+    let node = NodePlan::new().center(&tables).start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    for is_reopened_by_staff in [false, true] {
+        let data = json!({"customer.language": "en-US", "customer.language_guess": "en-US"});
+        let first =
+            Customer::create_with(&node, &json!({"service": "later", "text": "ok", "data": data})).await;
+        first.request("POST", "/close").json(&json!({})).send().await.ok_json();
+        if is_reopened_by_staff {
+            let reopen = sue.request("POST", &format!("/v1/records/{}/reopen", first.session));
+            reopen.json(&json!({"text": "Hello"})).send().await.ok_json();
+        }
+        let entered = first.request("POST", "/reopen").send().await.ok_json();
+        let text = |key: &str| entered[key].as_str().expect(key);
+        let next = Customer::existing(&node, text("session"), 1, text("token"));
+        next.send("m1", GERMAN).await.ok_json();
+        let url = format!("{}/v1/sessions/{}/events", node.staff_url(), next.session);
+        until("the corrected language", || async {
+            let page = http_request("GET", &url).bearer(API_KEY).send().await.ok_json();
+            page["events"].as_array()?.iter().any(|it| it["set"]["customer.language"] == "de").then_some(())
+        })
+        .await;
     }
 }
 

@@ -26,6 +26,26 @@ pub fn resolve<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
         .map_or("", String::as_str)
 }
 
+/// The same without the guess from the sender's app or browser.
+#[must_use]
+pub fn known<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
+    given(data, CHOSEN_KEY).filter(|_| guessed(data).is_none()).or_else(|| inferred(data, contact))
+}
+
+/// The userdata that passes the browser's language on as a guess; empty if the language is known.
+#[must_use]
+pub fn inherited_guess(data: &Values, contact: &Values) -> Values {
+    let guess = guessed(data).filter(|_| known(data, contact).is_none());
+    guess
+        .into_iter()
+        .flat_map(|tag| [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), tag.clone())))
+        .collect()
+}
+
+fn guessed(data: &Values) -> Option<&String> {
+    given(data, GUESS_KEY).filter(|guess| data.get(CHOSEN_KEY) == Some(*guess))
+}
+
 fn inferred<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
     given(contact, CONTACT_ATTRIBUTE).or_else(|| given(data, DETECTED_KEY))
 }
@@ -43,12 +63,11 @@ impl Session {
 
     /// The same without the guess from the sender's app or browser.
     pub(crate) fn known_language(&self) -> Option<&String> {
-        let chosen = given(&self.data, CHOSEN_KEY).filter(|_| self.guessed_language().is_none());
-        chosen.or_else(|| inferred(&self.data, &self.init.as_ref()?.contact_attributes))
+        known(&self.data, &self.init.as_ref()?.contact_attributes)
     }
 
     /// The value of [`CHOSEN_KEY`], if it is only a guess.
     pub(crate) fn guessed_language(&self) -> Option<&String> {
-        given(&self.data, GUESS_KEY).filter(|guess| self.data.get(CHOSEN_KEY) == Some(*guess))
+        guessed(&self.data)
     }
 }

@@ -10,7 +10,7 @@ use super::park::Parking;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;
 use crate::session::event::Reopened;
-use crate::session::{FollowUp, FollowUpReason, Inbox, UnseenMention};
+use crate::session::{FollowUp, FollowUpReason, Inbox, UnseenMention, language};
 
 const LANGUAGE_TAG_BYTES_MAX: usize = 35;
 
@@ -175,13 +175,13 @@ impl Head {
         self.closed_at.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)
     }
 
-    /// What the next conversation of its thread inherits.
+    /// What the next conversation of its thread inherits. A guessed language would end its detection.
     #[must_use]
-    pub fn continuation(&self) -> Reopened {
+    pub fn continuation(&self, userdata: &BTreeMap<String, String>) -> Reopened {
         Reopened {
             last_agent: self.last_agent.clone(),
             waiting_since: self.follow_up_waiting_since(),
-            language: self.language.clone(),
+            language: language::known(userdata, &self.contact_attributes).cloned(),
             ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
         }
     }

@@ -250,7 +250,7 @@ async fn start_next(
     if head.closed_at.is_none() {
         return Ok(StartOutcome::AlreadyOpen(head.id));
     }
-    let reopened = Reopened { last_agent: None, ..head.continuation() };
+    let reopened = Reopened { last_agent: None, ..head.continuation(&last.data) };
     caller.inbox(&request.start.init.unit)?;
     request.create(*next, Some(Box::new(reopened)), None).await
 }

@@ -128,9 +128,8 @@ impl Session {
         (!is_found).then(|| not_found(previous))
     }
 
-    /// The next conversation inherits no guess of the language, which would end its detection.
     fn continuation(&self) -> Reopened {
-        Reopened { language: self.known_language().cloned(), ..self.head().continuation() }
+        self.head().continuation(&self.data)
     }
 
     fn merged_redirect(&self) -> Option<Redirect> {

@@ -119,7 +119,7 @@ fn the_quoted_original_of_an_email_decides_nothing() {
 #[test]
 fn the_next_conversation_inherits_the_language() {
     let first = start(current(Harness::new()), GERMAN);
-    let reopened = Some(Box::new(first.session.head().continuation()));
+    let reopened = Some(Box::new(first.session.head().continuation(&first.session.data)));
     let next = create(current(Harness::new()), SessionInit { reopened, ..session_init() }, FRENCH);
     assert_eq!(next.session.language(), "de");
 }

@@ -232,7 +232,7 @@ impl World {
                 other => panic!("{other:?}"),
             }
         } else {
-            self.latest.session.head().continuation()
+            self.latest.session.head().continuation(&self.latest.session.data)
         };
         let mut next = new_play(self.setup);
         next.center.agents.clone_from(&self.latest.center.agents);
