@@ -108,12 +108,12 @@ impl BackendBuilder for NodeBuilder {
                 running.decisions.open_for_router(&router);
             }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
-            let restored = (running.router.journals().status(), running.decisions.clone());
+            let (status, decisions) = (running.router.journals().status(), running.decisions.clone());
             let built = built(&settings, runtime.clone(), running)?;
             if let Some(log) = built.internal.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;
             }
-            restore::wait_for_replay(&settings.node.name, restored, &*runtime, &lifecycle).await;
+            restore::wait_for_replay(&settings.node.name, status, decisions, &*runtime, &lifecycle).await;
             Ok(built)
         })
     }

@@ -184,7 +184,8 @@ impl MaintenanceJob for HeartbeatJob {
 
 pub(super) async fn wait_for_replay(
     node: &str,
-    (status, log): (StatusCell, DecisionLog),
+    status: StatusCell,
+    log: DecisionLog,
     runtime: &dyn Runtime,
     lifecycle: &Lifecycle,
 ) {

@@ -66,7 +66,7 @@ impl FlowText {
         let old_steps = old.steps.as_array().map(Vec::as_slice).unwrap_or_default();
         let pairs = pair_steps(old_steps, &mut new);
         let mut document = Document::parse(&old.toml);
-        document.assign_steps(&entry_path("flow", name), (old_steps, new.as_slice()), pairs);
+        document.assign_steps(&entry_path("flow", name), old_steps, new.as_slice(), pairs);
         Self::parse(name, &document.into_text())
     }
 }

@@ -20,12 +20,11 @@ const HISTORY_PAGE: usize = 100;
 /// The approximate size of an agent's table, from which the cost of a comparison is estimated.
 const AGENT_TABLE_BYTES: usize = 256;
 
-type Store<'a> = (&'a dyn Rows, &'a dyn Runtime);
-
 /// Rejects a version that is invalid here or that, without being forced to, restores revoked access or
 /// discards changes that were made elsewhere.
 pub(super) async fn admit(
-    store: Store<'_>,
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     new: &Arc<Center>,
     by: &Provenance,
@@ -36,10 +35,10 @@ pub(super) async fn admit(
     }
     let (mut restored, mut discarded) = (Vec::new(), Vec::new());
     if by.force < ForceLevel::All {
-        restored = restored_access(store, centers, new, by.source).await.map_err(unknown)?;
+        restored = restored_access(rows, runtime, centers, new, by.source).await.map_err(unknown)?;
     }
     if by.force < ForceLevel::DiscardChanges && !by.source.is_console() {
-        discarded = discarded_changes(store, centers, new, by.source).await.map_err(unknown)?;
+        discarded = discarded_changes(rows, runtime, centers, new, by.source).await.map_err(unknown)?;
     }
     if restored.is_empty() && discarded.is_empty() {
         return Ok(());
@@ -54,13 +53,14 @@ pub(super) async fn admit(
 /// # Errors
 /// When the store does not respond.
 pub async fn preview_errors(
-    store: Store<'_>,
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     new: &Arc<Center>,
     source: VersionSource,
 ) -> Result<Vec<String>, RequestError> {
     let mut errors = errors(centers, new, source).await;
-    errors.extend(restored_access(store, centers, new, source).await.map_err(unknown)?);
+    errors.extend(restored_access(rows, runtime, centers, new, source).await.map_err(unknown)?);
     Ok(errors)
 }
 
@@ -130,7 +130,8 @@ fn lockout_error(old: &Center, new: &Center, source: VersionSource) -> Option<&'
 }
 
 async fn restored_access(
-    store: Store<'_>,
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     new: &Arc<Center>,
     source: VersionSource,
@@ -153,9 +154,9 @@ async fn restored_access(
         });
         gained
     };
-    let gained = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;
+    let gained = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping)?;
     if !gained.is_empty() {
-        versions::load_former(store, centers, &FormerLookup::AllAgents).await?;
+        versions::load_former(rows, runtime, centers, &FormerLookup::AllAgents).await?;
     }
     let mut revocations = BTreeMap::new();
     for grant in &gained {
@@ -167,7 +168,7 @@ async fn restored_access(
     if source == VersionSource::Import {
         // An import cannot be forced, and must be able to replace one that was rolled back.
         for version in revocations.values().map(|(version, _)| *version).collect::<BTreeSet<_>>() {
-            if is_rollback(&versions::history(store.0, version + 1, 3).await?) {
+            if is_rollback(&versions::history(rows, version + 1, 3).await?) {
                 revocations.retain(|_, (own, _)| *own != version);
             }
         }
@@ -188,7 +189,8 @@ fn is_rollback(newest_first: &[VersionInfo]) -> bool {
 
 /// What `new` does to the changes since the last version that came the same way, or from a seed file.
 async fn discarded_changes(
-    store: Store<'_>,
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     new: &Arc<Center>,
     source: VersionSource,
@@ -197,7 +199,7 @@ async fn discarded_changes(
     let is_elsewhere = |other: VersionSource| other != source && other != VersionSource::Seed;
     let mut start = active.version;
     while start > 1 {
-        let page = versions::history(store.0, start + 1, HISTORY_PAGE).await?;
+        let page = versions::history(rows, start + 1, HISTORY_PAGE).await?;
         let sources = page.iter().map(|info| info.row.as_ref().map(|row| row.provenance.source));
         let count = sources.take_while(|source| source.is_some_and(is_elsewhere)).count();
         if count == 0 {
@@ -208,14 +210,14 @@ async fn discarded_changes(
     if start == active.version {
         return Ok(Vec::new());
     }
-    let before = versions::version(store, centers, start).await?.unwrap_or_default();
+    let before = versions::version(rows, runtime, centers, start).await?.unwrap_or_default();
     let bytes = AGENT_TABLE_BYTES * active.agents.len().max(new.agents.len());
     let compare = move || {
         let mut changes = center::discarded_changes(&before, &active, &new);
         changes.retain(|change| !is_synthetic(&change.path, &active, &new));
         changes
     };
-    let changes = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;
+    let changes = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping)?;
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
     Ok(changes.into_iter().map(describe).collect())

@@ -87,7 +87,8 @@ impl Upgrade {
     /// Replaces the stored text, with the checks of `holdfast apply`. `centers` must be new.
     pub async fn replace_center(
         &mut self,
-        store: (&dyn Rows, &dyn Runtime),
+        rows: &dyn Rows,
+        runtime: &dyn Runtime,
         centers: &Centers,
         text: &str,
     ) -> Result<(), UpgradeError> {
@@ -99,8 +100,8 @@ impl Upgrade {
             let why = format!("{cause} requires storage level {level}; apply it after the upgrade");
             return Err(ApplyError::Invalid(vec![why]).into());
         }
-        versions::load(store, centers).await?;
-        guard::admit(store, centers, &Arc::new(parsed.center), &Provenance::default()).await?;
+        versions::load(rows, runtime, centers).await?;
+        guard::admit(rows, runtime, centers, &Arc::new(parsed.center), &Provenance::default()).await?;
         (self.text, self.source) = (parsed.texts.concat(), VersionSource::Apply);
         self.literal_references.clear();
         Ok(())

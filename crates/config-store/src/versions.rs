@@ -41,7 +41,7 @@ pub(super) struct StoredText {
 ///
 /// # Errors
 /// When the store does not respond, or holds a version that this release cannot read.
-pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers) -> Result<u64, ReadError> {
+pub async fn load(rows: &dyn Rows, runtime: &dyn Runtime, centers: &Centers) -> Result<u64, ReadError> {
     let newer = match centers.current().version {
         0 => last_row(rows, 1, None).await?.into_iter().collect(),
         active => {
@@ -82,7 +82,8 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
 /// # Errors
 /// When the store does not respond. The next call continues where this one stopped.
 pub async fn load_former(
-    (rows, runtime): (&dyn Rows, &dyn Runtime),
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     wanted: &FormerLookup,
 ) -> Result<(), ReadError> {
@@ -106,7 +107,8 @@ pub async fn load_former(
 
 /// One version; `None` if it is missing or cannot be parsed.
 pub async fn version(
-    (rows, runtime): (&dyn Rows, &dyn Runtime),
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
     centers: &Centers,
     version: u64,
 ) -> Result<Option<Arc<Center>>, ReadError> {
@@ -240,13 +242,13 @@ pub async fn apply(
     });
     let parsed = parsed.await;
     let (required, text, new) = parsed.ok_or(RequestError::Closing)?.map_err(ApplyError::Invalid)?;
-    let reload = || async { load((rows, runtime), centers).await.map_err(|_| RequestError::Unknown) };
+    let reload = || async { load(rows, runtime, centers).await.map_err(|_| RequestError::Unknown) };
     let current = reload().await?;
     if base != current {
         return Err(ApplyError::Conflict { current });
     }
     let new = Arc::new(new);
-    guard::admit((rows, runtime), centers, &new, &provenance).await?;
+    guard::admit(rows, runtime, centers, &new, &provenance).await?;
     let old = centers.current();
     let level = level_for(&old, required, levels).await?;
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.

@@ -49,7 +49,7 @@ pub async fn erase_attribute_rows(
     for (key, value) in &head.contact_attributes {
         let hashed = index_partition(&hasher.record_list(key, value), &month);
         let clear = index_partition(&clear_text_index_name(key, value), &month);
-        reads.push(monthly::deletes(rows, (hashed, Some(clear)), entry.clone(), ERASURE_TIMESTAMP));
+        reads.push(monthly::deletes(rows, hashed, Some(clear), entry.clone(), ERASURE_TIMESTAMP));
     }
     Ok(try_join_all(reads).await?.concat())
 }
@@ -84,7 +84,7 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     let entry = index_key(head.started, &JournalId::Session(head.id));
     let timestamp = failure_timestamp(failure) + 1;
     if head.state == RecordState::Closed {
-        return monthly::deletes(rows, (list, None), entry, timestamp).await;
+        return monthly::deletes(rows, list, None, entry, timestamp).await;
     }
     // The conversation is not closed, so its `Head` will be stored again, each time together with the
     // failure's index row. The deletes must also cover those future writes.

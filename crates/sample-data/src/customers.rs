@@ -131,7 +131,8 @@ impl Customers {
     pub(crate) fn add_item(
         &self,
         customer: &mut Customer,
-        (english, values): (&Language, &PhraseValues),
+        english: &Language,
+        values: &PhraseValues,
         at: Time,
         random: &mut Random,
         out: &mut Vec<Mutation>,

@@ -229,7 +229,7 @@ impl Overviews {
     }
 
     /// Records the state of a session.
-    pub fn record_session(&self, (shard, epoch): (u16, Epoch), session: &Session) {
+    pub fn record_session(&self, shard: u16, epoch: Epoch, session: &Session) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
             return;
@@ -258,7 +258,7 @@ impl Overviews {
     }
 
     /// Records the state of an agent.
-    pub fn record_agent(&self, (shard, epoch): (u16, Epoch), day: &AgentDay) {
+    pub fn record_agent(&self, shard: u16, epoch: Epoch, day: &AgentDay) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
             return;

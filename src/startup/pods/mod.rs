@@ -41,9 +41,8 @@ pub(super) fn start(
         site,
     });
     let edges = Arc::new(EdgeHeartbeats::of(&release));
-    let both = (runtime.clone(), cluster.clone());
-    runtime.spawn(Box::pin(pods.clone().watch_nodes(both.clone())));
-    runtime.spawn(Box::pin(pods.watch_edges(both, edges.clone())));
+    runtime.spawn(Box::pin(pods.clone().watch_nodes(runtime.clone(), cluster.clone())));
+    runtime.spawn(Box::pin(pods.watch_edges(runtime.clone(), cluster.clone(), edges.clone())));
     Ok(edges)
 }
 
@@ -65,7 +64,7 @@ impl PodClient {
     }
 
     /// Reports evicted nodes after each map change.
-    async fn watch_nodes(self: Arc<Self>, (runtime, cluster): (Arc<dyn Runtime>, Cluster)) {
+    async fn watch_nodes(self: Arc<Self>, runtime: Arc<dyn Runtime>, cluster: Cluster) {
         let mut changed = cluster.watch_applied();
         let mut reported = BTreeSet::new();
         let mut backoff = Backoff::from_millis(limits::REJOIN_BACKOFF_MS, limits::REJOIN_BACKOFF_MAX_MS);
@@ -101,7 +100,8 @@ impl PodClient {
     /// Reports silent edges periodically.
     async fn watch_edges(
         self: Arc<Self>,
-        (runtime, cluster): (Arc<dyn Runtime>, Cluster),
+        runtime: Arc<dyn Runtime>,
+        cluster: Cluster,
         edges: Arc<EdgeHeartbeats>,
     ) {
         let mut backoff = Backoff::from_millis(limits::REJOIN_BACKOFF_MS, limits::REJOIN_BACKOFF_MAX_MS);

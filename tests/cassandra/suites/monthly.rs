@@ -62,9 +62,8 @@ async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted
     // One entry is only in the month, one in both places, and one only in its bucket.
     for key in [3, 17, 40].map(|number| index_key(times[number], &ID)) {
         expected.retain(|kept| *kept != key);
-        let mutations = monthly::deletes(&*store, (month.clone(), None), key, 2)
-            .await
-            .expect("the lookups should succeed");
+        let mutations =
+            monthly::deletes(&*store, month.clone(), None, key, 2).await.expect("the lookups should succeed");
         store.write(Batch { mutations }).await.expect("the deletes should succeed");
     }
     assert_eq!(keys(&*store, &month, Bytes::new(), 7).await, expected);

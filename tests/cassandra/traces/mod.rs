@@ -43,11 +43,11 @@ async fn each_trace_is_safe_only_with_its_rule() {
             for trace in &traces {
                 let number = u16::try_from(plays.len()).expect("the number of runs fits in u16");
                 let play = TraceRun::new(testbed, &turns, run, number);
-                plays.push((trace, play, (repairs == 1, kept)));
+                plays.push((trace, play, repairs == 1, kept));
             }
         }
     }
-    let playing = plays.into_iter().map(|(trace, play, how)| run_trace(trace, play, how));
+    let playing = plays.into_iter().map(|(trace, play, repairs, kept)| run_trace(trace, play, repairs, kept));
     let (failures, changes) = join(join_all(playing), turns.run()).await;
     eprintln!("{} traces, four times each; links were changed {changes} times", traces.len());
     let failures = failures.into_iter().flatten().collect::<Vec<_>>();
@@ -55,7 +55,7 @@ async fn each_trace_is_safe_only_with_its_rule() {
 }
 
 /// Runs a trace, and describes the result if it is unexpected.
-async fn run_trace(trace: &Trace, play: TraceRun<'_>, (repairs, kept): (bool, bool)) -> Option<String> {
+async fn run_trace(trace: &Trace, play: TraceRun<'_>, repairs: bool, kept: bool) -> Option<String> {
     (trace.script)(&play, kept).await;
     let violations = play.history.violations();
     let harmless = kept || (repairs && trace.is_fixed_by_read_repair);

@@ -14,12 +14,12 @@ async fn get(node: &Node, below: &str) -> Value {
     admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.ok_json()
 }
 
-async fn send(request: HttpRequest, (base, key): (u64, &str), body: &Value) -> HttpResponse {
+async fn send(request: HttpRequest, base: u64, key: &str, body: &Value) -> HttpResponse {
     request.header("If-Match", &base.to_string()).header("Idempotency-Key", key).json(body).send().await
 }
 
-async fn post(node: &Node, below: &str, request: (u64, &str), body: &Value) -> HttpResponse {
-    send(admin(node, "POST", &format!("/v1/admin/config{below}")), request, body).await
+async fn post(node: &Node, below: &str, base: u64, key: &str, body: &Value) -> HttpResponse {
+    send(admin(node, "POST", &format!("/v1/admin/config{below}")), base, key, body).await
 }
 
 fn set(section: &str, name: &str, values: Value) -> Value {
@@ -45,7 +45,7 @@ async fn admins_who_edit_at_once_lose_nothing() {
         let body = json!({ "edits": [{ "section": "tag", "name": name, "create": true }] });
         let mut base = 1;
         loop {
-            let answer = send(admins[number % 2].request("POST", CHANGES), (base, &name), &body).await;
+            let answer = send(admins[number % 2].request("POST", CHANGES), base, &name, &body).await;
             if answer.status == 200 {
                 return answer.json()["version"].as_u64().expect("a version");
             }
@@ -60,8 +60,8 @@ async fn admins_who_edit_at_once_lose_nothing() {
     assert!(stored_text(&node).await.starts_with(before.trim_end()), "comments and order survive");
 
     let first = json!({ "edits": set("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
-    send(admins[0].request("POST", CHANGES), (7, "first"), &first).await.ok_json();
-    let second = post(&node, "/changes", (7, "second"), &set("agent", "ann", json!({ "capacity": 3 }))).await;
+    send(admins[0].request("POST", CHANGES), 7, "first", &first).await.ok_json();
+    let second = post(&node, "/changes", 7, "second", &set("agent", "ann", json!({ "capacity": 3 }))).await;
     let body = second.json();
     assert_eq!((second.error_code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
     assert_eq!(body["conflicts"][0]["text"], "Change capacity of agent ann from 5 to 2");
@@ -86,26 +86,25 @@ async fn admins_who_edit_at_once_lose_nothing() {
 async fn a_retry_applies_once_also_after_a_restart() {
     let mut node = start("").await;
     let body = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "a new password" }] });
-    let answers = join_all((0..3).map(|_| post(&node, "/changes", (1, "once"), &body))).await;
+    let answers = join_all((0..3).map(|_| post(&node, "/changes", 1, "once", &body))).await;
     assert!(answers.iter().all(|answer| answer.ok_json()["version"] == 2));
     assert_eq!(answers.iter().filter(|answer| answer.json()["replayed"] == false).count(), 1);
     sign_in(&node, "ann", "a new password").await.ok_json();
 
     let reset = json!({ "agents": ["ann", "ben"] });
-    let preview = post(&node, "/password-resets?dry_run=true", (2, "reset"), &reset).await.ok_json();
+    let preview = post(&node, "/password-resets?dry_run=true", 2, "reset", &reset).await.ok_json();
     assert_eq!(preview["passwords"], json!([]));
-    let passwords =
-        post(&node, "/password-resets", (2, "reset"), &reset).await.ok_json()["passwords"].clone();
+    let passwords = post(&node, "/password-resets", 2, "reset", &reset).await.ok_json()["passwords"].clone();
 
     node.kill();
     node.start_again().await;
     assert!(node.log().contains("the initial configuration is ignored"));
-    let retry = post(&node, "/changes", (1, "once"), &body).await.ok_json();
+    let retry = post(&node, "/changes", 1, "once", &body).await.ok_json();
     assert_eq!((&retry["version"], &retry["replayed"]), (&json!(2), &json!(true)));
-    assert_eq!(post(&node, "/password-resets", (2, "reset"), &reset).await.ok_json()["passwords"], passwords);
-    assert_eq!(post(&node, "/changes", (1, "other"), &body).await.status, 412);
+    assert_eq!(post(&node, "/password-resets", 2, "reset", &reset).await.ok_json()["passwords"], passwords);
+    assert_eq!(post(&node, "/changes", 1, "other", &body).await.status, 412);
     assert_eq!(
-        post(&node, "/changes", (1, "once"), &set("agent", "ann", json!({ "nick": "A" }))).await.status,
+        post(&node, "/changes", 1, "once", &set("agent", "ann", json!({ "nick": "A" }))).await.status,
         412
     );
     assert_eq!(get(&node, "").await["version"], 3);
@@ -132,13 +131,13 @@ CANARY-client'''
     let remove = json!({ "edits": [{ "section": "webhook", "name": "crm", "delete": true }, { "section": "agent", "name": "ben", "delete": true }] });
     let invalid = set("webhook", "crm", json!({ "previous_secret": "CANARY-invalid", "events": ["none"] }));
     let mut answers = vec![
-        post(&node, "/changes?dry_run=true", (1, "a"), &invalid).await,
-        post(&node, "/changes", (1, "b"), &invalid).await,
-        post(&node, "/changes", (1, "c"), &rotate).await,
-        post(&node, "/changes", (1, "c"), &rotate).await,
-        post(&node, "/changes", (2, "d"), &remove).await,
-        post(&node, "/changes", (1, "e"), &rotate).await,
-        post(&node, "/rollback", (3, "f"), &json!({ "version": 1 })).await,
+        post(&node, "/changes?dry_run=true", 1, "a", &invalid).await,
+        post(&node, "/changes", 1, "b", &invalid).await,
+        post(&node, "/changes", 1, "c", &rotate).await,
+        post(&node, "/changes", 1, "c", &rotate).await,
+        post(&node, "/changes", 2, "d", &remove).await,
+        post(&node, "/changes", 1, "e", &rotate).await,
+        post(&node, "/rollback", 3, "f", &json!({ "version": 1 })).await,
     ];
     assert_eq!(
         answers.iter().map(|answer| answer.status).collect::<Vec<_>>(),
@@ -189,12 +188,12 @@ async fn bad_requests_are_explained_and_store_nothing() {
         (&short, "8 characters"),
         (&missing_file, "secret file"),
     ] {
-        let preview = post(&node, "/changes?dry_run=true", (1, "k"), body).await.ok_json();
+        let preview = post(&node, "/changes?dry_run=true", 1, "k", body).await.ok_json();
         assert!(
             preview["errors"][0]["message"].as_str().is_some_and(|text| text.contains(expected)),
             "{preview}"
         );
-        let answer = post(&node, "/changes", (1, "k"), body).await;
+        let answer = post(&node, "/changes", 1, "k", body).await;
         assert_eq!(
             (answer.error_code(), &answer.json()["errors"]),
             ("invalid_config".into(), &preview["errors"])
@@ -210,7 +209,7 @@ async fn bad_requests_are_explained_and_store_nothing() {
         ("/reapply", 1, json!({ "version": 1 }), 422),
         ("/password-resets", 1, json!({ "agents": ["nobody"] }), 422),
     ] {
-        let answer = post(&node, below, (base, "k"), &body).await;
+        let answer = post(&node, below, base, "k", &body).await;
         assert_eq!(answer.status, status, "{below}: {}", answer.text);
     }
     assert_eq!(admin(&node, "POST", CHANGES).json(&nick).send().await.status, 428);
@@ -222,7 +221,7 @@ async fn bad_requests_are_explained_and_store_nothing() {
         );
     }
     let unchanged =
-        post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Ann" }))).await.ok_json();
+        post(&node, "/changes", 1, "k", &set("agent", "ann", json!({ "nick": "Ann" }))).await.ok_json();
     assert_eq!(unchanged["applied"], false);
     assert_eq!(get(&node, "").await["version"], 1);
 }
@@ -232,10 +231,9 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     let node = start("").await;
     let keep = "[service.short]\nunit = \"demo\"\nqueue = \"sales\"\nkeep = \"30d\"\n";
     std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await + keep).expect("written");
-    post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Annie" }))).await.ok_json();
+    post(&node, "/changes", 1, "k", &set("agent", "ann", json!({ "nick": "Annie" }))).await.ok_json();
     let preview =
-        post(&node, "/changes?dry_run=true", (2, "k"), &set("service", "sales", json!({ "keep": "7d" })))
-            .await;
+        post(&node, "/changes?dry_run=true", 2, "k", &set("service", "sales", json!({ "keep": "7d" }))).await;
     assert_eq!(preview.ok_json()["retention"][0]["service"], "sales");
 
     let warnings = async |command: &[&str]| {
@@ -253,7 +251,7 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     assert_eq!([&applied["source"], &applied["author"]], ["apply", "key:tests"]);
     assert_eq!(applied["overwritten"]["changes"][0]["to"], "Annie");
 
-    post(&node, "/reapply", (3, "k"), &json!({ "version": 3 })).await.ok_json();
+    post(&node, "/reapply", 3, "k", &json!({ "version": 3 })).await.ok_json();
     let text = stored_text(&node).await;
     assert!(text.contains("Annie") && text.contains(keep));
     std::fs::write(node.scratch_dir().join("git.toml"), text + "# Exported.\n").expect("written");
@@ -280,7 +278,7 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     let node = start("").await;
     std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await).expect("written");
     let nick = set("agent", "ann", json!({ "nick": "Annie" }));
-    post(&node, "/changes", (1, "k"), &nick).await.ok_json();
+    post(&node, "/changes", 1, "k", &nick).await.ok_json();
     for (arguments, typed) in [("git.toml", "n\n"), ("git.toml --base 2", "\n"), ("--version 1", "\x04")] {
         let (is_applied, output) = apply_at_terminal(&node, arguments, typed).await;
         for expected in ["since version 1", "agent.ann.nick", QUESTION, "nothing was applied"] {
@@ -291,13 +289,13 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     let (is_applied, output) = apply_at_terminal(&node, "git.toml", "y\n").await;
     assert!(is_applied && !stored_text(&node).await.contains("Annie"), "{output}");
 
-    post(&node, "/changes", (3, "l"), &nick).await.ok_json();
+    post(&node, "/changes", 3, "l", &nick).await.ok_json();
     std::fs::write(node.scratch_dir().join("export.toml"), stored_text(&node).await + "[tag.new]\n")
         .expect("written");
     let (is_applied, output) = apply_at_terminal(&node, "export.toml", "").await;
     assert!(is_applied && !output.contains(QUESTION), "{output}");
 
-    post(&node, "/changes", (5, "m"), &set("agent", "ann", json!({ "nick": "Anne" }))).await.ok_json();
+    post(&node, "/changes", 5, "m", &set("agent", "ann", json!({ "nick": "Anne" }))).await.ok_json();
     let (is_applied, output) = apply_at_terminal(&node, "git.toml --yes", "").await;
     assert!(is_applied && !output.contains(QUESTION) && output.contains("overwrote"), "{output}");
 }
@@ -308,17 +306,13 @@ async fn the_mode_limits_the_console_but_not_apply() {
     let (read_only, off) = tokio::join!(start("read-only"), start("off"));
     let nick = set("agent", "ann", json!({ "nick": "A" }));
     assert_eq!(get(&read_only, "").await["mode"], "read-only");
-    assert_eq!(post(&read_only, "/changes?dry_run=true", (1, "k"), &nick).await.ok_json()["change_count"], 1);
+    assert_eq!(post(&read_only, "/changes?dry_run=true", 1, "k", &nick).await.ok_json()["change_count"], 1);
     for (below, body) in [
         ("/changes", nick),
         ("/rollback", json!({ "version": 1 })),
         ("/password-resets", json!({ "agents": ["ann"] })),
     ] {
-        assert_eq!(
-            post(&read_only, below, (1, "k"), &body).await.error_code(),
-            "config_read_only",
-            "{below}"
-        );
+        assert_eq!(post(&read_only, below, 1, "k", &body).await.error_code(), "config_read_only", "{below}");
     }
     for path in ["/admin", "/admin/", "/v1/admin/config", "/v1/admin/audit"] {
         assert_eq!(admin(&off, "GET", path).send().await.status, 404, "{path}");

@@ -208,7 +208,7 @@ async fn a_reply_that_completes_just_after_the_customer_left_is_emailed() {
     ann.accept(&mut desk, &customer.session).await;
     let path = format!("/v1/sessions/{}/messages", customer.session);
     let message = json!({"text": "Tomorrow", "complete": {}});
-    post_form(&ann, (&path, "key"), "message", &message, &[]).await.ok_json();
+    post_form(&ann, &path, "key", "message", &message, &[]).await.ok_json();
     email_to(&smtp, RIGHT, "Tomorrow").await;
 }
 

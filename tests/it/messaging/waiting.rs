@@ -208,9 +208,9 @@ async fn two_agents_bulk_replies_reach_a_queued_chat_once() {
     let path = format!("/v1/sessions/{}/messages", customer.session);
     let reply =
         json!({"text": "We are on it.", "bulk": true, "unless_answered": true, "after": queued["seq"]});
-    post_form(&sue, (&path, "first"), "message", &reply, &[]).await.ok_json();
+    post_form(&sue, &path, "first", "message", &reply, &[]).await.ok_json();
     assert_eq!(
-        post_form(&tom, (&path, "second"), "message", &reply, &[]).await.error_code(),
+        post_form(&tom, &path, "second", "message", &reply, &[]).await.error_code(),
         "already_answered"
     );
 }

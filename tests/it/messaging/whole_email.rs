@@ -45,13 +45,14 @@ async fn office() -> Office {
     Office { node, smtp, ann }
 }
 
-async fn send(agent: &Agent, target: (&str, &str), email: &Value, files: &[File<'_>]) -> HttpResponse {
-    post_form(agent, target, "email", email, files).await
+async fn send(agent: &Agent, path: &str, key: &str, email: &Value, files: &[File<'_>]) -> HttpResponse {
+    post_form(agent, path, key, "email", email, files).await
 }
 
 pub(super) async fn post_form(
     agent: &Agent,
-    (path, key): (&str, &str),
+    path: &str,
+    key: &str,
     part: &str,
     json: &Value,
     files: &[File<'_>],
@@ -73,8 +74,8 @@ impl Office {
     async fn start_email(&self, channel: &str, mut email: Value, files: &[File<'_>]) -> String {
         (email["channel"], email["to"]) = (json!(channel), json!("kim@example.org"));
         let key = email["subject"].as_str().unwrap_or("start").to_owned();
-        let started = send(&self.ann, ("/v1/sessions", &key), &email, files).await.ok_json();
-        let retry = send(&self.ann, ("/v1/sessions", &key), &email, files).await.ok_json();
+        let started = send(&self.ann, "/v1/sessions", &key, &email, files).await.ok_json();
+        let retry = send(&self.ann, "/v1/sessions", &key, &email, files).await.ok_json();
         assert_eq!((&retry["session"], &retry["repeated"]), (&started["session"], &json!(true)));
         format!("/v1/sessions/{}", started["session"].as_str().expect("an id"))
     }
@@ -170,12 +171,9 @@ async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
     for (index, (then, effect, undone)) in cases.into_iter().enumerate() {
         let email = json!({ then: {} });
         let seq =
-            send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.ok_json()["seq"].clone();
-        assert_eq!(
-            send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.ok_json()["seq"],
-            seq
-        );
-        assert_eq!(send(&office.ann, (&messages, then), &email, &[NOTES]).await.status, 409);
+            send(&office.ann, &messages, then, &email, &[NOTES, PICTURE]).await.ok_json()["seq"].clone();
+        assert_eq!(send(&office.ann, &messages, then, &email, &[NOTES, PICTURE]).await.ok_json()["seq"], seq);
+        assert_eq!(send(&office.ann, &messages, then, &email, &[NOTES]).await.status, 409);
         assert_eq!(office.events(&path, "type", json!(effect)).await.len(), 1);
         office.post(&format!("{messages}/{seq}/retract")).await.ok_json();
         assert_eq!(office.events(&path, "outcome", json!("skipped")).await.len(), 2 * (index + 1));
@@ -202,7 +200,7 @@ async fn a_rejected_email_leaves_no_event() {
         (json!({"text": "A", "snooze": {"due": "2020-01-01T00:00:00Z"}}), vec![NOTES], 422, "due"),
     ];
     for (email, files, status, field) in cases {
-        let answer = send(&office.ann, (&messages, "key"), &email, &files).await;
+        let answer = send(&office.ann, &messages, "key", &email, &files).await;
         assert_eq!(
             (answer.status, answer.json()["field"].as_str()),
             (status, Some(field)),
@@ -211,7 +209,7 @@ async fn a_rejected_email_leaves_no_event() {
         );
     }
     let stranger = Agent::sign_in(&office.node, "fay").await;
-    assert_eq!(send(&stranger, (&messages, "key"), &json!({"text": "A"}), &[NOTES]).await.status, 404);
+    assert_eq!(send(&stranger, &messages, "key", &json!({"text": "A"}), &[NOTES]).await.status, 404);
     assert_eq!(stranger.request("GET", "/v1/channels/slow/email").send().await.status, 404);
     assert_eq!(office.events(&path, "type", json!("message")).await.len(), 1);
     assert!(office.events(&path, "kind", json!("file")).await.is_empty());
@@ -233,18 +231,18 @@ async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
     };
     let steps = |tag, agent| json!({"text": "Ben calls", "add_tags": [tag], "agent": agent, "snooze": {}});
     for (email, code) in [(steps("gone", "ben"), "no_tag"), (steps("settled", "fay"), "no_target")] {
-        assert_eq!(send(&office.ann, (&messages, "key"), &email, &[]).await.error_code(), code);
+        assert_eq!(send(&office.ann, &messages, "key", &email, &[]).await.error_code(), code);
     }
     assert_eq!(counts().await, [1, 0, 0, 0]);
     for (key, email, expected) in [
         ("key", steps("settled", "ben"), [2, 1, 1, 1]),
         ("no-text", json!({"remove_tags": ["settled"], "agent": "ann"}), [2, 2, 2, 1]),
     ] {
-        let seq = send(&office.ann, (&messages, key), &email, &[]).await.ok_json()["seq"].clone();
-        assert_eq!(send(&office.ann, (&messages, key), &email, &[]).await.ok_json()["seq"], seq);
+        let seq = send(&office.ann, &messages, key, &email, &[]).await.ok_json()["seq"].clone();
+        assert_eq!(send(&office.ann, &messages, key, &email, &[]).await.ok_json()["seq"], seq);
         assert_eq!(counts().await, expected);
     }
-    let chat = post_form(&office.ann, (&messages, "chat"), "message", &json!({"text": "A"}), &[]).await;
+    let chat = post_form(&office.ann, &messages, "chat", "message", &json!({"text": "A"}), &[]).await;
     assert_eq!((chat.status, chat.json()["field"].as_str()), (422, Some("message")));
 }
 
@@ -257,7 +255,7 @@ async fn a_chat_message_is_stored_with_its_files_and_steps_or_not_at_all() {
     let path = format!("/v1/sessions/{}", customer.session);
     let messages = format!("{path}/messages");
     let reply = async |message: Value, files: &[File<'_>]| {
-        post_form(&office.ann, (&messages, "key"), "message", &message, files).await
+        post_form(&office.ann, &messages, "key", "message", &message, files).await
     };
     assert_eq!(reply(json!({"text": "Here"}), &[NOTES, PROGRAM]).await.json()["field"], "file.2");
     assert_eq!(reply(json!({"text": "Here", "agent": "nobody"}), &[NOTES]).await.error_code(), "no_target");

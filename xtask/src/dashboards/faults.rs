@@ -72,7 +72,7 @@ pub fn run(args: &Args) -> Result<()> {
     let store = Store::on_servers(servers.contact_points(), 1, "alerts");
     store.apply_schema(&binary, true)?;
     let people = LoadOptions { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
-    center::write(&binary, &file, (people.sessions, people.agents))?;
+    center::write(&binary, &file, people.sessions, people.agents)?;
     let mut plan = testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?;
     plan.set_edges(2);
     plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));

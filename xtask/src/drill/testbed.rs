@@ -135,7 +135,7 @@ impl Testbed {
             rounds.iter().map(|round| RoundAnalysis::of(round, &history, &entries, &pressure)).collect();
         let explain = |round: &Round| {
             let name = format!("{}, round {}", round.scenario.name(), round.number);
-            timeline.explain((&name, round.fault_window, round.new_terms), &history, &pressure)
+            timeline.explain(&name, round.fault_window, round.new_terms, &history, &pressure)
         };
         let slow_rounds = rounds.iter().filter_map(explain).collect();
         Ok(Results {
@@ -222,7 +222,7 @@ impl Testbed {
         let file = plan.folder.with_file_name("center.toml");
         match self.setup {
             Setup::IdleClients => silent::write_center(&plan.binary, &file)?,
-            _ => center::write(&plan.binary, &file, (people.sessions, people.agents))?,
+            _ => center::write(&plan.binary, &file, people.sessions, people.agents)?,
         }
         std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
         start_cluster(plan, &file)

@@ -14,7 +14,7 @@ pub const PASSWORD: &str = "holdfast-load";
 pub const AGENT_PREFIX: &str = "load-";
 
 /// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
-pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
+pub fn write(holdfast: &Path, file: &Path, sessions: u32, agents: u32) -> anyhow::Result<()> {
     let mut config = Config::with_agents("load", &password_hash(holdfast)?);
     // A closed conversation still uses the agent's capacity until the agent has finished the wrap-up, so each
     // agent needs a little more capacity than `sessions / agents`.

@@ -107,7 +107,7 @@ fn start_node(holdfast: &Path, store: &store::Store, args: &Args) -> anyhow::Res
     if data.exists() {
         std::fs::remove_dir_all(&data).with_context(|| format!("cannot remove {}", data.display()))?;
     }
-    center::write(holdfast, &file, (args.sessions, args.agents))?;
+    center::write(holdfast, &file, args.sessions, args.agents)?;
     eprintln!("--- start a node; its log is {}", log.display());
     let mut serve = Command::new(holdfast);
     store.configure(&mut serve);

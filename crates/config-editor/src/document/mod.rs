@@ -163,12 +163,12 @@ impl Document {
 
     /// Changes an array of tables. A table that remains keeps its comments, also at another position.
     fn assign_items(&mut self, path: &[String], old: &[Value], new: &[Value]) {
-        self.assign_paired(path, (old, new), pair_elements(old, new));
+        self.assign_paired(path, old, new, pair_elements(old, new));
     }
 
     /// Changes the steps of a text that has only this flow. A removed step takes its own comments along, but not
     /// those that blank lines set apart from it.
-    pub fn assign_steps(&mut self, path: &[String], steps: (&[Value], &[Value]), pairs: Vec<Option<usize>>) {
+    pub fn assign_steps(&mut self, path: &[String], old: &[Value], new: &[Value], pairs: Vec<Option<usize>>) {
         let mut orphaned = String::new();
         for (index, id) in self.blocks_by_path.get(path).into_iter().flatten().enumerate() {
             let gap = &mut self.blocks[*id].gap_above;
@@ -181,7 +181,7 @@ impl Document {
             }
         }
         self.trailing_comments.insert_str(0, &orphaned);
-        self.assign_paired(path, steps, pairs);
+        self.assign_paired(path, old, new, pairs);
         if let Some(&first) = self.blocks_below(path).first() {
             let gap = std::mem::take(&mut self.blocks[first].gap_above);
             self.blocks[first].header.insert_str(0, gap.trim_start());
@@ -189,12 +189,7 @@ impl Document {
     }
 
     /// `pairs` has, for each new table, the index of the old one that it continues.
-    fn assign_paired(
-        &mut self,
-        path: &[String],
-        (old, new): (&[Value], &[Value]),
-        pairs: Vec<Option<usize>>,
-    ) {
+    fn assign_paired(&mut self, path: &[String], old: &[Value], new: &[Value], pairs: Vec<Option<usize>>) {
         let mut items: Vec<Vec<Block>> = Vec::new();
         for block in self.take_blocks(path) {
             match items.last_mut() {

@@ -80,7 +80,8 @@ fn row_of(head: &Head) -> Option<(List, RowKey)> {
 #[must_use]
 pub fn workbin_rows(
     session: SessionId,
-    (before, current): (Option<&WorkbinEntry>, Option<&WorkbinEntry>),
+    before: Option<&WorkbinEntry>,
+    current: Option<&WorkbinEntry>,
     now: Time,
 ) -> Vec<Mutation> {
     let row = |entry| workbin_row(session, entry);

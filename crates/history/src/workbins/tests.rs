@@ -98,7 +98,7 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
         let entry = parking.workbin_entry();
         let head = Head { parking: Some(Box::new(parking)), ..Session::new(session(number)).head() };
         // An entry from before level 4 may also have been written again since.
-        let dated = workbin_rows(head.id, (None, entry.as_ref()), Time(0));
+        let dated = workbin_rows(head.id, None, entry.as_ref(), Time(0));
         let (list, key) = super::workbin_row(head.id, entry.as_ref().unwrap());
         let Mutation::Delete { partition, clustering, .. } = list.delete(key, false) else { unreachable!() };
         let undated = vec![crate::list_rows::put(partition, clustering, vec![1].into())];

@@ -107,11 +107,10 @@ fn push_entries(
         for entry in run {
             body.push_markdown(&entry_text(entry));
             if conversation.asks_rating_in(&[entry.seq]) {
-                let rater = (
-                    unread::notified_customer(notification),
-                    notification.target.recipient_hash(conversation.id()),
-                );
-                let url = template::rating_url(shared, center, &notification.secret, conversation, rater);
+                let party = unread::notified_customer(notification);
+                let address = notification.target.recipient_hash(conversation.id());
+                let url =
+                    template::rating_url(shared, center, &notification.secret, conversation, party, address);
                 // A reply cannot rate a web conversation.
                 url.iter().for_each(|url| body.push_score_links(Some(url.as_str())));
             }

@@ -150,8 +150,8 @@ impl<'a> Simulation<'a> {
                 Some(PreviousSession { session: session.id(), agent, at: session.created_at() });
         }
         if self.random.chance(ITEM_PROBABILITY) {
-            let text = (story.english, &story.values);
-            self.customers.add_item(&mut customer, text, self.now, &mut self.random, &mut self.out);
+            let (random, out) = (&mut self.random, &mut self.out);
+            self.customers.add_item(&mut customer, story.english, &story.values, self.now, random, out);
         }
         self.customers.remember(customer, &mut self.random);
     }

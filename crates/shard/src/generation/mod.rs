@@ -54,7 +54,7 @@ pub async fn start_generation(
 pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
     let mut known = read(rows).await?;
     loop {
-        match try_take_next(rows, known, (shards, secret)).await? {
+        match try_take_next(rows, known, shards, secret).await? {
             TakeOutcome::Now(taken) => return fence_earlier(rows, taken).await,
             // Try the next number. Skipped ones are fenced too.
             TakeOutcome::Conflict(found) => known = found,
@@ -77,7 +77,7 @@ pub async fn begin_after(
     if known.as_ref().map(|(stored, _)| stored) != seen {
         return Ok(None);
     }
-    match try_take_next(rows, known, (shards, secret)).await? {
+    match try_take_next(rows, known, shards, secret).await? {
         TakeOutcome::Now(taken) => fence_earlier(rows, taken).await.map(Some),
         TakeOutcome::Conflict(_) => Ok(None),
     }
@@ -152,8 +152,7 @@ pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>
         if (stored.generation, stored.fenced_below) != (generation, generation) {
             return Ok(Some(stored.clone()));
         }
-        let same = (stored.shard_count, stored.secret);
-        match try_take_next(rows, known, same).await? {
+        match try_take_next(rows, known, stored.shard_count, stored.secret).await? {
             TakeOutcome::Now(skipped) => return Ok(Some(skipped)),
             TakeOutcome::Conflict(found) => known = found,
         }
@@ -214,7 +213,8 @@ enum TakeOutcome {
 async fn try_take_next(
     rows: &dyn Rows,
     known: Known,
-    (shards, secret): (u16, [u8; 32]),
+    shards: u16,
+    secret: [u8; 32],
 ) -> Result<TakeOutcome, GenerationError> {
     let next = match &known {
         None => Cluster { generation: 1, fenced_below: 0, shard_count: shards, secret, replication: None },

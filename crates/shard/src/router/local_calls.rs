@@ -121,7 +121,8 @@ impl LocalCalls {
         principal: Principal,
         session: SessionId,
         request: ActRequest,
-        (to, tag): (Arc<dyn ReplySink>, u64),
+        to: Arc<dyn ReplySink>,
+        tag: u64,
     ) -> Result<(), CallFailure> {
         let reply = Reply::Sink(PendingReply::new(to, tag));
         let (missed, unsent) =

@@ -457,8 +457,8 @@ impl StreamServer<'_> {
                     let rejected = PeerError::Rejected(Rejection::NotAllowed.into());
                     return self.send_down(&FromOwner::Answer { tag, result: Err(rejected) }).await;
                 }
-                let to = (self.replies.clone() as Arc<dyn ReplySink>, tag);
-                match self.serve.search.local_calls.submit(principal.clone(), *session, request, to) {
+                let to = self.replies.clone() as Arc<dyn ReplySink>;
+                match self.serve.search.local_calls.submit(principal.clone(), *session, request, to, tag) {
                     Ok(()) => Ok(()),
                     Err(CallFailure::Rejected(error)) => {
                         self.send_down(&FromOwner::Answer { tag, result: Err(PeerError::Rejected(error)) })

@@ -132,7 +132,7 @@ for_node_routers!(impl StaffRouter for Router {
         let rows = self.services().rows.clone();
         let runtime = self.services().runtime.clone();
         let centers = self.services().centers.clone();
-        Box::pin(async move { guard::preview_errors((&*rows, &*runtime), &centers, &Arc::new(center), source).await })
+        Box::pin(async move { guard::preview_errors(&*rows, &*runtime, &centers, &Arc::new(center), source).await })
     }
 
     fn center_history(&self, below: u64, limit: usize) -> BoxFuture<Result<Vec<VersionInfo>, RequestError>> {

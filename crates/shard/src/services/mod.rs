@@ -221,7 +221,7 @@ impl NodeServices {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();
-        Box::pin(async move { versions::load_former((&*rows, &*runtime), &centers, &wanted).await })
+        Box::pin(async move { versions::load_former(&*rows, &*runtime, &centers, &wanted).await })
     }
 
     /// Stores a new version of the standard responses.
@@ -257,7 +257,7 @@ impl NodeServices {
         let centers = self.centers.clone();
         Box::pin(async move {
             // Errors are ignored, because the version that is already loaded stays active.
-            let _ = versions::load((&*rows, &*runtime), &centers).await;
+            let _ = versions::load(&*rows, &*runtime, &centers).await;
             let _ = responses::load(&*rows, &centers).await;
         })
     }

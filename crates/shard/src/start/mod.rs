@@ -164,7 +164,7 @@ pub async fn create_services(
 ) -> Result<NodeServices, StartError> {
     let centers = Arc::new(Centers::new(SecretDirectory::new(local.secret_directory, &runtime)));
     centers.set_default_public_url(local.public_url);
-    versions::load((&*rows, &*runtime), &centers).await.map_err(StartError::Config)?;
+    versions::load(&*rows, &*runtime, &centers).await.map_err(StartError::Config)?;
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());
     revocations::reload(&*rows, &access).await.map_err(StartError::Config)?;

@@ -90,7 +90,7 @@ impl Watches {
         let centers = &*services.centers;
         let access = &*services.access;
         let revoked = self.revocations.refresh(revocations::reload(rows, access)).await;
-        let configured = self.versions.refresh(versions::load((rows, &*services.runtime), centers)).await;
+        let configured = self.versions.refresh(versions::load(rows, &*services.runtime, centers)).await;
         access.set_people_revision(centers.accounts_revision());
         let responses = self.responses.refresh(responses::load(rows, centers)).await;
         let status = self.status.refresh(services.status.load(rows)).await;

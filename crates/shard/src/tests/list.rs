@@ -13,9 +13,7 @@ use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, customer, expect_accepted, run_process, session};
 
-pub(super) async fn read_active_list(
-    (node, shard): (&Node, u16),
-) -> (reading::ActiveRows, BTreeSet<SessionId>) {
+pub(super) async fn read_active_list(node: &Node, shard: u16) -> (reading::ActiveRows, BTreeSet<SessionId>) {
     let active = reading::active(&*node.store, shard).await.unwrap();
     let ids = active.rows.iter().filter_map(|(_, id)| match id {
         JournalId::Session(id) => Some(*id),
@@ -37,13 +35,14 @@ pub(super) async fn create_and_close(node: &Node, many: &[SessionId]) {
 }
 
 pub(super) async fn wait_for_list(
-    of: (&Node, u16),
+    node: &Node,
+    shard: u16,
     is: impl Fn(&reading::ActiveRows, &BTreeSet<SessionId>) -> bool,
 ) {
     let now = || holdfast_runtime::SystemRuntime::start().now().0;
     let deadline = now() + 10_000;
     loop {
-        let (active, ids) = read_active_list(of).await;
+        let (active, ids) = read_active_list(node, shard).await;
         if is(&active, &ids) {
             return;
         }
@@ -66,7 +65,7 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
         for many in &many {
             create_and_close(&node, many).await;
         }
-        wait_for_list((&node, 0), |active, ids| ids.is_empty() && active.mark.counter > 500).await;
+        wait_for_list(&node, 0, |active, ids| ids.is_empty() && active.mark.counter > 500).await;
         for id in &living {
             expect_accepted(&node.create(*id).await);
         }
@@ -77,11 +76,11 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
     // own epoch, and so moves them to the end of the list.
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        wait_for_list((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;
+        wait_for_list(&node, 0, |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;
         create_and_close(&node, &some(20)).await;
         let anew =
             |active: &reading::ActiveRows| active.rows.iter().all(|(place, _)| place.epoch.generation() == 2);
-        wait_for_list((&node, 0), |active, ids| *ids == alive && anew(active)).await;
+        wait_for_list(&node, 0, |active, ids| *ids == alive && anew(active)).await;
     });
     disk.kill();
     run_process(async {
@@ -89,6 +88,6 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
         for id in &living {
             expect_accepted(&node.send_text(&customer(), *id, ("m", None, "still here")).await);
         }
-        assert_eq!(read_active_list((&node, 0)).await.1, alive);
+        assert_eq!(read_active_list(&node, 0).await.1, alive);
     });
 }

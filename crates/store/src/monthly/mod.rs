@@ -131,7 +131,8 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
 /// without buckets.
 pub async fn deletes(
     rows: &dyn Rows,
-    (month, clear): (Bytes, Option<Bytes>),
+    month: Bytes,
+    clear: Option<Bytes>,
     key: Bytes,
     timestamp: i64,
 ) -> Result<Vec<Mutation>, ReadError> {

@@ -132,8 +132,8 @@ async fn a_busy_month_gets_tombstones_only_for_the_entries_that_it_holds() {
     mutations.extend([entry("all", both), entry("all", quiet)]);
     rows.write(Batch { mutations }).await.unwrap();
     for (at, count, left) in [(bucketed, 1, 2), (both, 2, 1), (quiet, 2, 0)] {
-        let lists = (month.clone(), Some(clear.clone()));
-        let mutations = deletes(&*rows, lists, index_key(at, &ID), 2).await.unwrap();
+        let mutations =
+            deletes(&*rows, month.clone(), Some(clear.clone()), index_key(at, &ID), 2).await.unwrap();
         assert_eq!(mutations.len(), count);
         rows.write(Batch { mutations }).await.unwrap();
         assert_eq!(listed_keys(&*rows, Bytes::new(), None, 1).await.len(), left);
@@ -146,8 +146,10 @@ async fn a_clear_text_list_gets_a_tombstone_only_if_it_has_the_entry() {
     let clear = index_partition("clear", MONTH);
     rows.write(Batch { mutations: vec![entry("clear", START)] }).await.unwrap();
     for at in [START, START.plus(1)] {
-        let lists = (index_partition("hashed", MONTH), Some(clear.clone()));
-        let mutations = deletes(&*rows, lists, index_key(at, &ID), 2).await.unwrap();
+        let mutations =
+            deletes(&*rows, index_partition("hashed", MONTH), Some(clear.clone()), index_key(at, &ID), 2)
+                .await
+                .unwrap();
         let is_clear =
             |it: &Mutation| matches!(it, Mutation::Delete { partition, .. } if *partition == clear);
         assert_eq!(mutations.iter().any(is_clear), at == START);

@@ -78,7 +78,7 @@ impl UpgradeStore {
             let (_, text) = center::read(&self.center).map_err(|findings| UsageError(findings.join("\n")))?;
             let centers =
                 Centers::new(SecretDirectory::new(settings.local_settings().secret_directory, &runtime));
-            upgrade.replace_center((&*rows, &*runtime), &centers, &text).await?;
+            upgrade.replace_center(&*rows, &*runtime, &centers, &text).await?;
         }
         upgrade.check()?;
         let cluster = generation::read_cluster(&*rows).await?.context("the table `cluster` is empty")?;

@@ -89,7 +89,7 @@ pub fn session_rows(number: u64, size: BacklogSize, now: Time, written: Option<T
         earlier.extend(ListHint::for_head(&head));
     }
     if number >= size.open + size.completed {
-        rows = dated_workbin_rows(head.id, (None, snooze.workbin_entry().as_ref()), now);
+        rows = dated_workbin_rows(head.id, None, snooze.workbin_entry().as_ref(), now);
         (head.inbox, head.parking) =
             (Some(Box::new(Inbox { open_since: None, ..taken })), Some(Box::new(snooze)));
     } else if number >= size.open {

@@ -133,7 +133,7 @@ async fn the_workbins_of_2000_agents_are_listed_completely_once_they_are_copied(
         let entry = parking.workbin_entry();
         let head = Head { parking: Some(Box::new(parking)), ..blank_head(number) };
         store.apply(put_head(&JournalId::Session(head.id), encode_head(&head), 1));
-        for row in dated_workbin_rows(head.id, (None, entry.as_ref()), START) {
+        for row in dated_workbin_rows(head.id, None, entry.as_ref(), START) {
             store.apply(row);
         }
     }

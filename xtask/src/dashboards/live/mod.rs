@@ -122,7 +122,7 @@ fn start_cluster(
     plan.has_peer_tls = true;
     plan.set_edges(1);
     let file = folder.join("center.toml");
-    center::write(&plan.binary, &file, (people.sessions, people.agents))?;
+    center::write(&plan.binary, &file, people.sessions, people.agents)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
     plan.center_file = std::path::absolute(file)?;
     plan.save()?;

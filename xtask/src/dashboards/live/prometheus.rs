@@ -92,7 +92,7 @@ impl Prometheus {
     }
 
     /// Runs a range query. Omits series that have no finite sample.
-    pub fn query_range(&self, query: &str, (from, to, step): (f64, f64, u32)) -> anyhow::Result<Vec<Series>> {
+    pub fn query_range(&self, query: &str, from: f64, to: f64, step: u32) -> anyhow::Result<Vec<Series>> {
         let from = from.to_string();
         let to = to.to_string();
         let step = step.to_string();

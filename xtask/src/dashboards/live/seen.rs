@@ -50,7 +50,7 @@ pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec
         }
         all.push(BoardData { board, panels });
     }
-    let fired = prometheus.query_range("ALERTS{alertstate=\"firing\"}", (time.0, time.1, 1))?;
+    let fired = prometheus.query_range("ALERTS{alertstate=\"firing\"}", time.0, time.1, 1)?;
     let fired: BTreeSet<_> = fired.iter().filter_map(|(labels, _)| labels["alertname"].as_str()).collect();
     println!("alerts that fired: {}", Vec::from_iter(fired).join(", "));
     ensure!(wrong.is_empty(), "{} queries returned no data:\n{}", wrong.len(), wrong.join("\n"));
@@ -74,7 +74,7 @@ fn query_panel(
             JOB_LABEL,
             to - from,
         );
-        match prometheus.query_range(&text, (from, to, step)) {
+        match prometheus.query_range(&text, from, to, step) {
             Ok(found) if found.is_empty() => findings.push(format!("no data for {text}")),
             Ok(found) => lines.extend(found.into_iter().map(|one| named(legend, one))),
             Err(error) => findings.push(format!("{error:#}: {text}")),

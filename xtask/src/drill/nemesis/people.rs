@@ -24,7 +24,7 @@ const LONG_TIMERS: &str = "absent_after = '1h'\nleave_after = '2h'\nidle_alert_a
 /// Writes the configuration for `sessions` concurrent conversations, and for the additional customers that
 /// the modules `dormant` and `visitors` simulate.
 pub fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
-    center::write(binary, file, (sessions, AGENTS))?;
+    center::write(binary, file, sessions, AGENTS)?;
     let mut config = Config::with_agents("load", &center::password_hash(binary)?);
     config.queue("talk", "offer_timeout = '30s'").service("talk", "talk", "anonymous = true");
     config.table("service.talk.timers", LONG_TIMERS).agent(

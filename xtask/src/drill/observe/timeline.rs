@@ -51,7 +51,9 @@ impl Timeline {
     /// `None` unless the round was slow. Times are relative to the start of its span.
     pub fn explain(
         &self,
-        (name, span, new_terms): (&str, Span, usize),
+        name: &str,
+        span: Span,
+        new_terms: usize,
         history: &History,
         pressure: &CpuPressure,
     ) -> Option<String> {
@@ -116,8 +118,8 @@ mod tests {
             let message =
                 MessageTiming { session: 1, scheduled_at: 5_010_000, first_sent_at: 5_010_000, acknowledged };
             let history = History { customer_messages: vec![message], ..History::default() };
-            let round = ("kill", Span { from: 5_000_000, to: 15_000_000 }, 2);
-            timeline.explain(round, &history, &CpuPressure::default())
+            let span = Span { from: 5_000_000, to: 15_000_000 };
+            timeline.explain("kill", span, 2, &history, &CpuPressure::default())
         };
         assert_eq!(explain(Some(5_210_000)), None);
         let text = explain(Some(5_510_000)).unwrap();

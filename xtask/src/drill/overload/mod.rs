@@ -79,7 +79,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         transport: "ws".into(),
     };
     let file = folder.join("center.toml");
-    center::write(&binary, &file, (people.sessions, people.agents))?;
+    center::write(&binary, &file, people.sessions, people.agents)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + visitors::CONFIGURATION)?;
     let (guard, _) =
         testbed::start_cluster(testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?, &file)?;

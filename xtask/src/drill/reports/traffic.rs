@@ -141,9 +141,9 @@ impl Traffic {
         eprintln!("--- sign in {LANES} agents");
         let lanes: Vec<Lane<'_>> =
             (1..=LANES).map(|lane| Lane::sign_in(self, lane)).collect::<Result<_, _>>()?;
-        let start = (now(), self.next.load(Relaxed));
+        let (began, first) = (now(), self.next.load(Relaxed));
         std::thread::scope(|scope| {
-            let spawn = |lane| scope.spawn(move || self.stop_on_error(Lane::run(lane, start)));
+            let spawn = |lane| scope.spawn(move || self.stop_on_error(Lane::run(lane, began, first)));
             let threads: Vec<_> = lanes.into_iter().map(spawn).collect();
             let disturbed = self.stop_on_error(disturb());
             self.is_stopped.fetch_or(self.total.is_none(), Relaxed);
@@ -190,7 +190,7 @@ impl<'a> Lane<'a> {
 
     /// Runs this lane's conversations. Conversation number `first` is due at `began`, and later ones follow
     /// at intervals of `spacing`.
-    fn run(mut self, (began, first): (Instant, u32)) -> anyhow::Result<Tally> {
+    fn run(mut self, began: Instant, first: u32) -> anyhow::Result<Tally> {
         let traffic = self.traffic;
         loop {
             let number = traffic.next.fetch_add(1, Relaxed);

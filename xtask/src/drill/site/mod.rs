@@ -130,8 +130,7 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     let timeline = Timeline::read(cluster, Some(servers))?;
     for round in &rounds {
         evaluate(&mut report, round, &history, round_trip);
-        if let Some(text) = timeline.explain((&round.name, round.span, round.new_terms), &history, &pressure)
-        {
+        if let Some(text) = timeline.explain(&round.name, round.span, round.new_terms, &history, &pressure) {
             report.note(text);
         }
     }
@@ -156,7 +155,7 @@ fn start_nodes(
         ("HOLDFAST_LISTEN__PEER__TLS_NAME", "localhost".to_owned()),
     ];
     let file = folder.join("center.toml");
-    center::write(binary, &file, (SESSIONS, AGENTS))?;
+    center::write(binary, &file, SESSIONS, AGENTS)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + &side.configuration + files::CONFIGURATION)?;
     testbed::start_cluster(plan, &file)
 }

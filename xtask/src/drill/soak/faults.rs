@@ -96,8 +96,8 @@ pub fn check_elections(soak: &Soak) -> anyhow::Result<()> {
 pub fn check_alerts(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     // The value is the time at which the condition began.
     let query = r#"ALERTS_FOR_STATE and ignoring (alertstate) ALERTS{alertstate="firing"}"#;
-    let period = (soak.clock.real_start_secs as f64, real_unix_secs() as f64, 2 * SCRAPE_SECONDS);
-    let alerts = STEP_WAIT.retry("Prometheus", || soak.prometheus.query_range(query, period))?;
+    let (from, to, step) = (soak.clock.real_start_secs as f64, real_unix_secs() as f64, 2 * SCRAPE_SECONDS);
+    let alerts = STEP_WAIT.retry("Prometheus", || soak.prometheus.query_range(query, from, to, step))?;
     let (faults, mut all, mut unexplained) =
         (&lock(&soak.measures).fault_periods, BTreeSet::new(), Vec::new());
     for (labels, points) in &alerts {

@@ -123,11 +123,11 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(step::is_installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
     stdout_of(std::process::Command::new("node").args(["-e", "WebSocket"]))
         .context("the soak test needs Node.js 26 or later")?;
-    let programs = (args.program.path()?, args.program.simulator_path()?);
+    let (binary, simulator) = (args.program.path()?, args.program.simulator_path()?);
     let began = now();
     let mut report = Report::new("soak");
     machine::note_load(&mut report)?;
-    let soak = Soak::start(Schedule::of(args), programs)?;
+    let soak = Soak::start(Schedule::of(args), binary, simulator)?;
     report.note(soak.schedule.to_string());
     report.headline("start and preload", began.elapsed().as_secs_f64(), "s");
     let result = day::run_all(&soak, &mut report);
@@ -149,7 +149,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 impl Soak {
-    fn start(schedule: Schedule, (binary, simulator): (PathBuf, PathBuf)) -> anyhow::Result<Self> {
+    fn start(schedule: Schedule, binary: PathBuf, simulator: PathBuf) -> anyhow::Result<Self> {
         let home = std::path::absolute(drill_dir().join("soak"))?;
         if home.exists() {
             std::fs::remove_dir_all(&home).context("cannot remove the previous run")?;

@@ -132,7 +132,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let load = check_load(play, &load_history, &kills, &mut report)?;
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
-        if let Some(text) = timeline.explain((name, *span, *new_terms), &load, &pressure) {
+        if let Some(text) = timeline.explain(name, *span, *new_terms, &load, &pressure) {
             report.note(text);
         }
     }
@@ -164,7 +164,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 /// Returns an API key that sees the scripted conversations, but not those of `holdfast load`.
 fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<String> {
-    center::write(binary, file, (sessions, LOAD_AGENTS))?;
+    center::write(binary, file, sessions, LOAD_AGENTS)?;
     let (key, key_hash) = key::generate(binary)?;
     let hash = center::password_hash(binary)?;
     let mut config = Config::with_agents("drill", &hash);

@@ -100,7 +100,7 @@ impl Release {
     fn secrets(&self, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
         let binary = &self.binary;
         let file = self.folder.join("center.toml");
-        center::write(binary, &file, (sessions, agents))?;
+        center::write(binary, &file, sessions, agents)?;
         let (product_key, hash) = key::generate(binary)?;
         std::fs::write(self.folder.join("product-key"), product_key)?;
         let center = std::fs::read_to_string(&file)?

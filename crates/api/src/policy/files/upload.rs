@@ -312,7 +312,7 @@ pub(super) async fn receive(
         if let Some(part) = &part {
             bytes += part.len() as u64;
             admission.admit(file, bytes)?;
-            head.inspect(part, (file, admission))?;
+            head.inspect(part, file, admission)?;
             scan.feed(part).await?;
         }
         if is_complete || bytes >= limits::FILE_SNIFF_BYTES as u64 {
@@ -330,7 +330,7 @@ pub(super) async fn receive(
     if file.length.is_some_and(|length| length != bytes) {
         return Err(Code::UploadIncomplete.into());
     }
-    let mime = head.mime((file, admission))?;
+    let mime = head.mime(file, admission)?;
     let scanned = scan.finish(state).await?;
     upload.finish().await?;
     let mut sha256 = [0; 32];
@@ -353,16 +353,16 @@ struct TypeDetector {
 
 impl TypeDetector {
     /// Inspects the next chunk. Rejects the file as soon as its type is known and is not allowed.
-    fn inspect(&mut self, part: &[u8], of: (&NewFile, &UploadRules)) -> Result<(), Problem> {
+    fn inspect(&mut self, part: &[u8], file: &NewFile, admission: &UploadRules) -> Result<(), Problem> {
         self.detector.push(part);
         self.start.extend(part.iter().take(Contents::SNIFF_BYTES - self.start.len()));
         if self.detector.has_enough() {
-            self.mime(of)?;
+            self.mime(file, admission)?;
         }
         Ok(())
     }
 
-    fn mime(&mut self, (file, admission): (&NewFile, &UploadRules)) -> Result<&'static str, Problem> {
+    fn mime(&mut self, file: &NewFile, admission: &UploadRules) -> Result<&'static str, Problem> {
         if self.mime.is_none() {
             let mut types = self.detector.media_types(&file.name).into_iter();
             self.mime = types.find(|mime| admission.rules.admit_type(mime).is_ok());

@@ -302,8 +302,7 @@ impl Session {
         }
         match &request.act {
             Act::Join { role, nick, agent, audience, invitation_holder: holder } => {
-                let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
-                builder.join(caller, *role, who, *audience)?;
+                builder.join(caller, *role, nick.as_str(), agent.as_ref(), holder.as_ref(), *audience)?;
             }
             Act::Leave { then } => builder.leave(caller, *then)?,
             Act::RemoveParty { party } => builder.remove(caller, *party)?,

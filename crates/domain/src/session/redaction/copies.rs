@@ -36,7 +36,8 @@ impl PlannedRedaction {
     pub fn for_field(
         state: &Session,
         event: &Event,
-        (field, text): (&str, &str),
+        field: &str,
+        text: &str,
         ranges: Vec<CharRange>,
     ) -> Self {
         // Customers receive some events without their internal keys, and must not learn those from a redaction.
@@ -133,7 +134,7 @@ impl<'a> CopyFinder<'a> {
         }
         if let Some(text) = QuoteFinder::email_text(event).filter(|_| !is_program) {
             for ranges in self.quotes.find(text).chunks(RANGES_MAX) {
-                self.add(event, (TEXT_FIELD, text), ranges.to_vec());
+                self.add(event, TEXT_FIELD, text, ranges.to_vec());
             }
         }
         if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
@@ -221,7 +222,7 @@ impl<'a> CopyFinder<'a> {
             if let Some(PlannedRedaction { redaction, .. }) = originals.first().filter(|_| is_saved) {
                 self.learn_ranges(&value, &redaction.ranges);
                 if value.chars().zip(0..).any(|(shown, at)| shown != '*' && redaction.hides(at)) {
-                    self.add(event, (&name, &value), redaction.ranges.clone());
+                    self.add(event, &name, &value, redaction.ranges.clone());
                 }
                 continue;
             }
@@ -262,7 +263,7 @@ impl<'a> CopyFinder<'a> {
             let mut has_copy = false;
             rich.clone().for_each_text(|text| has_copy |= !occurrences(&self.removed_texts, text).is_empty());
             if has_copy {
-                self.add(event, (CONTENT_FIELD, ""), Vec::new());
+                self.add(event, CONTENT_FIELD, "", Vec::new());
             }
         }
     }
@@ -270,16 +271,16 @@ impl<'a> CopyFinder<'a> {
     fn search_field(&mut self, event: &Event, name: &str, text: &str) {
         // A model's reasoning may reword any removed text, and no person can read it to check.
         if name == "extra" && text.starts_with('{') && !self.removed_texts.is_empty() {
-            return self.add(event, (name, text), Vec::new());
+            return self.add(event, name, text, Vec::new());
         }
         for ranges in occurrences(&self.removed_texts, text).chunks(RANGES_MAX) {
-            self.add(event, (name, text), ranges.to_vec());
+            self.add(event, name, text, ranges.to_vec());
         }
     }
 
-    fn add(&mut self, event: &Event, field: (&str, &str), ranges: Vec<CharRange>) {
+    fn add(&mut self, event: &Event, field: &str, text: &str, ranges: Vec<CharRange>) {
         if self.copies.len() <= FIELD_REDACTIONS_MAX {
-            let copy = PlannedRedaction::for_field(self.state, event, field, ranges);
+            let copy = PlannedRedaction::for_field(self.state, event, field, text, ranges);
             self.inheritable.extend(InheritableValue::from_redaction(&copy, field.1));
             self.copies.push(copy);
             self.fields_to_redact.insert((field.0.to_owned(), field.1.to_owned()));

@@ -135,7 +135,7 @@ impl Channels {
             shared.status.get().and_then(|it| it.get().customer_keys.signing_secret(self.runtime.now()));
         let secret = rotated.unwrap_or_else(|| self.router.secret());
         let party = conversation.channel_target()?.target.party?;
-        template::rating_url(&shared, center, &secret, conversation, (party, None))
+        template::rating_url(&shared, center, &secret, conversation, party, None)
     }
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues

@@ -213,7 +213,8 @@ pub(crate) fn rating_url(
     center: &Center,
     secret: &[u8; 32],
     conversation: &Session,
-    (party, address): (PartyId, Option<u64>),
+    party: PartyId,
+    address: Option<u64>,
 ) -> Option<String> {
     let base = center.public_url()?;
     let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));

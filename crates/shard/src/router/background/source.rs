@@ -152,7 +152,7 @@ impl JournalSource for NodeSource {
     fn center_version(&self, version: u64) -> SourceResult<Arc<Center>> {
         let services = self.services.clone();
         Box::pin(async move {
-            Ok(versions::version((&*services.rows, &*services.runtime), &services.centers, version).await?)
+            Ok(versions::version(&*services.rows, &*services.runtime, &services.centers, version).await?)
         })
     }
 

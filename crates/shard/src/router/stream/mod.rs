@@ -233,8 +233,8 @@ impl JournalStream {
         let request = next.request.clone();
         match (&state.route, &self.of) {
             (Route::Local(replies), StreamTarget::Session(session)) => {
-                let to = (replies.clone() as Arc<dyn ReplySink>, tag);
-                match self.search.local_calls.submit(self.principal.clone(), *session, request, to) {
+                let to = replies.clone() as Arc<dyn ReplySink>;
+                match self.search.local_calls.submit(self.principal.clone(), *session, request, to, tag) {
                     Ok(()) => true,
                     Err(CallFailure::NotOwner) => false,
                     Err(CallFailure::Rejected(error)) => {

@@ -52,7 +52,7 @@ fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: Session
 
 async fn until_listed(node: &Node, journals: &[JournalId]) {
     let wanted = journals.to_vec();
-    wait_for_list((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
+    wait_for_list(node, shard(), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
 }
 
 #[test]

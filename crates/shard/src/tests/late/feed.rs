@@ -65,7 +65,7 @@ async fn advance_until(clock: &Clock, most: u64, mut holds: impl AsyncFnMut() ->
 
 async fn become_dormant(node: &Node, clock: &Clock, id: SessionId) {
     clock.advance(limits::DORMANT_AFTER_MS);
-    advance_until(clock, 60_000, async || !read_active_list((node, 0)).await.1.contains(&id)).await;
+    advance_until(clock, 60_000, async || !read_active_list(node, 0).await.1.contains(&id)).await;
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn the_next_owner_writes_the_head_lists_and_change_row_of_a_half_archived_record
     });
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        wait_for_list((&node, 0), |_, ids| ids.iter().eq([&open])).await;
+        wait_for_list(&node, 0, |_, ids| ids.iter().eq([&open])).await;
         let query = RecordQuery { limit: 10, ..RecordQuery::default() };
         let page = node.router.records(auditor(), query).await.unwrap();
         let (_, head) = page.heads.iter().find(|(id, _)| *id == ended).expect("the record is listed");

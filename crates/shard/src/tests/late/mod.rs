@@ -64,9 +64,9 @@ fn one_open_one_ended(
         let node = Node::start(disk, clock).await.unwrap();
         expect_accepted(&node.create(open).await);
         create_and_close(&node, &[ended]).await;
-        wait_for_list((&node, 0), |_, ids| ids.iter().eq([&open])).await;
+        wait_for_list(&node, 0, |_, ids| ids.iter().eq([&open])).await;
         write(&node, again(&JournalId::Session(ended))).await;
-        assert!(read_active_list((&node, 0)).await.1.contains(&ended));
+        assert!(read_active_list(&node, 0).await.1.contains(&ended));
     });
     disk.kill();
     [open, ended]
@@ -84,7 +84,7 @@ fn assert_forgotten(
         let (node, _) = start_next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
         let rejected = node.send_text(&customer(), ended, ("late", None, "hello?")).await;
         assert_eq!(rejected, Err(RequestError::Rejected(Rejection::Stopped)));
-        wait_for_list((&node, 0), |_, ids| ids.iter().eq([&open])).await;
+        wait_for_list(&node, 0, |_, ids| ids.iter().eq([&open])).await;
     });
 }
 
@@ -136,7 +136,7 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
         let (node, _) =
             start_next_owner(&clock, &disk, Faults { failing_steps: fails, ..Faults::default() }).await;
         expect_accepted(&node.send_text(&customer(), open, ("m", None, "still here")).await);
-        wait_for_list((&node, 0), |active, _| {
+        wait_for_list(&node, 0, |active, _| {
             active.rows.len() == 1 && active.rows[0].0.epoch.generation() == 2
         })
         .await;
@@ -164,6 +164,6 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
             }
         });
         assert!(matches!(select(send, fence_checks).await, Either::Right(_)));
-        assert!(read_active_list((&node, 0)).await.1.contains(&open));
+        assert!(read_active_list(&node, 0).await.1.contains(&open));
     });
 }

@@ -22,7 +22,7 @@ fn a_list_reads_several_heads_at_once() {
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         create_and_close(&node, &ids).await;
-        wait_for_list((&node, 0), |_, listed| listed.is_empty()).await;
+        wait_for_list(&node, 0, |_, listed| listed.is_empty()).await;
     });
     disk.kill();
     run_process(async {

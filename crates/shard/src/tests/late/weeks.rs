@@ -192,7 +192,7 @@ async fn until_all_dormant(node: &Node, now: Time) {
         {
             yield_now().await;
         }
-        while !read_active_list((node, shard)).await.1.is_empty() {
+        while !read_active_list(node, shard).await.1.is_empty() {
             yield_now().await;
         }
     }
@@ -270,7 +270,7 @@ fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
         let due = story.clock.runtime().now();
         let stray = |seq| -> Vec<Mutation> {
             let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), is_unread: false };
-            workbins::workbin_rows(session(1), (None, Some(&entry)), due)
+            workbins::workbin_rows(session(1), None, Some(&entry), due)
         };
         node.store.write(Batch { mutations: [stray(1), stray(9_999)].concat() }).await.unwrap();
         assert_eq!(workbin(&node).await, [session(1)]);

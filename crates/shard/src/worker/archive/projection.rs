@@ -125,8 +125,8 @@ impl Worker {
         rows.extend(HintRow::writes(&journal.head_status.hints, are_stored, &hints, self.wall_clock()));
         journal.head_status.hints = hints.into();
         let entry = workbin_entry(journal);
-        let entries = (journal.head_status.workbin_entry.as_deref(), entry.as_ref());
-        rows.extend(workbins::workbin_rows(id, entries, self.wall_clock()));
+        let before = journal.head_status.workbin_entry.as_deref();
+        rows.extend(workbins::workbin_rows(id, before, entry.as_ref(), self.wall_clock()));
         journal.head_status.write(journal.window.published(), entry);
         rows
     }

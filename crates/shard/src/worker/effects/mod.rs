@@ -62,10 +62,10 @@ impl Worker {
         if journal.window.published() < journal.window.last_seq() && journal.adopted.is_none() {
             return;
         }
-        let at = (self.shard, self.epoch);
+        let overviews = &self.services.overviews;
         match &journal.machine {
-            Machine::Session(session, _) => self.services.overviews.record_session(at, session),
-            Machine::Agent(day, _) => self.services.overviews.record_agent(at, day),
+            Machine::Session(session, _) => overviews.record_session(self.shard, self.epoch, session),
+            Machine::Agent(day, _) => overviews.record_agent(self.shard, self.epoch, day),
         }
     }
 

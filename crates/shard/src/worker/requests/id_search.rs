@@ -128,7 +128,7 @@ pub(super) async fn masks_for_retry(
 ) -> Result<Vec<Masks>, RequestError> {
     let centers = &services.centers;
     if idempotency::differs_under_masks(request, event, &centers.known_masks(service)) {
-        versions::load((&*services.rows, &*services.runtime), centers)
+        versions::load(&*services.rows, &*services.runtime, centers)
             .await
             .map_err(|_| RequestError::Unknown)?;
         services

@@ -174,7 +174,7 @@ fn workbin() -> u64 {
         is_unread: false,
     };
     largest(spread_over_ids(PARKED).map(|(id, count)| {
-        (dated_workbin_rows(SessionId(id), (None, Some(&entry)), entry.due).remove(0), count)
+        (dated_workbin_rows(SessionId(id), None, Some(&entry), entry.due).remove(0), count)
     }))
 }
 

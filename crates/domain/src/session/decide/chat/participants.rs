@@ -122,7 +122,9 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         role: Role,
-        (nick, agent, holder): (&str, Option<&AgentId>, Option<&MessageId>),
+        nick: &str,
+        agent: Option<&AgentId>,
+        holder: Option<&MessageId>,
         audience: Audience,
     ) -> Result<(), Rejection> {
         validate::nick(nick)?;

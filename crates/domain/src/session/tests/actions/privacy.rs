@@ -42,7 +42,7 @@ fn redacted_arguments_are_never_sent_and_leave_nothing_in_the_state() {
     let event = play.events[seq.0 as usize - 1].clone();
     let (field, text) = event.what.text_fields().remove(0);
     let PlannedRedaction { redaction, audience } =
-        PlannedRedaction::for_field(&play.session, &event, (&field, &text), Vec::new());
+        PlannedRedaction::for_field(&play.session, &event, &field, &text, Vec::new());
     play.ask(play.by("sam"), Act::Redact { redaction, audience });
     let mut checkpoint = Vec::new();
     encode_session(&play.session, &mut checkpoint);

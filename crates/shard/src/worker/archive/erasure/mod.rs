@@ -94,7 +94,7 @@ impl Worker {
         }
         if let JournalId::Session(session) = journal.id {
             self.withdraw_requests_except(journal, session, &[]);
-            self.services.overviews.record_session((self.shard, self.epoch), &Session::new(session));
+            self.services.overviews.record_session(self.shard, self.epoch, &Session::new(session));
         }
         Self::end_streams(journal, false);
         Ok(std::mem::take(&mut journal.held_inputs).into())

@@ -228,7 +228,7 @@ impl Redactor<'_> {
     async fn plan(&self, selection: &Selection, id: &MessageId) -> Result<Plan, Problem> {
         let scan = self.permit.scan().await?;
         let of_field = |(name, text): &(String, String)| {
-            PlannedRedaction::for_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())
+            PlannedRedaction::for_field(&scan.state, &selection.event, name, text, selection.ranges.clone())
         };
         let originals: Vec<PlannedRedaction> = selection
             .message_redaction()
