@@ -19,7 +19,8 @@ use std::process::Command;
 use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
-use self::story::{BackupRound, chat_with_message, closed_chat, get, hold, post};
+use self::log::all_logged;
+use self::story::{BackupRound, chat_with_message, closed_chat, erase_contact, get, hold, post};
 use crate::api::outbound::smtp_server;
 use crate::support::node::{API_KEY, NodePlan, holdfast, run};
 use crate::support::wait::until;
@@ -160,6 +161,23 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
         (get(&node, "admin/retention").await.ok_json()["pass_requested"] == false).then_some(())
     })
     .await;
+}
+
+#[tokio::test]
+async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned() {
+    let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let erased = closed_chat(&node, "quokka").await.0.session;
+    back_up(&mut node, "backup").await;
+    erase_contact(&node, &erased).await;
+    all_logged(&node).await;
+    replace_store(&mut node, "backup");
+    expect_command(&node, "store restore --without-log", 0, "signed out").await;
+    node.start_again().await;
+    expect_command(&node, "store release", 0, "running").await;
+    all_logged(&node).await;
+
+    restore(&mut node, "backup").await;
+    assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
 }
 
 #[tokio::test]

@@ -117,6 +117,7 @@ impl Restore {
         rows: &dyn Rows,
         log: &StoreLog,
         pause: Option<BackupPause>,
+        replay_from: Time,
     ) -> anyhow::Result<Backlog> {
         if !log.exists().await? || log.days().await?.is_empty() {
             bail!(
@@ -131,7 +132,6 @@ impl Restore {
             );
             log.pull(rows, Time(0)).await?;
         }
-        let replay_from = StoreStatus::read(rows).await?.replay_from;
         if replay_from > Time(0) {
             eprintln!(
                 "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
@@ -176,9 +176,11 @@ impl Restore {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
         let pause = self.reconcile(settings, rows, cluster.shard_count).await?;
+        let replay_from = StoreStatus::read(rows).await?.replay_from;
         let abandoned = match &location {
             Some(location) => {
-                self.write_back(settings, rows, &location.store_log(&cluster.secret), pause).await?
+                self.write_back(settings, rows, &location.store_log(&cluster.secret), pause, replay_from)
+                    .await?
             }
             None => Backlog::default(),
         };
@@ -196,6 +198,8 @@ impl Restore {
             to: now,
         };
         let begin = move |status: &mut StoreStatus| {
+            // The status that was written back may be from a restore that abandoned entries.
+            status.replay_from = replay_from;
             status.begin_restore(random_secret(), lost, has_log);
             status.timestamp_base = Some(now);
         };
