@@ -187,3 +187,15 @@ async fn a_leftover_log_does_not_block_the_second_upgrade_from_level_2() {
     assert_eq!(config(&node).await, own_config);
     assert_eq!(get(&node, &format!("records/{}", session.as_str().unwrap())).await.status, 410);
 }
+
+#[tokio::test]
+async fn a_restore_warns_if_nodes_without_a_log_could_run_since_the_backup() {
+    for (plan, expects_warning) in [(NodePlan::new().at_level_6(), true), (NodePlan::new(), false)] {
+        let mut node = plan.start().await;
+        apply(&node, &key_table('a')).await;
+        all_logged(&node).await;
+        assert!(node.stop().await.success());
+        let warnings = restore(&node).await;
+        assert_eq!(warnings.contains("could run without a decision log"), expects_warning, "{warnings}");
+    }
+}

@@ -7,7 +7,7 @@ use holdfast_api_types::time;
 use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
-use holdfast_decision_log::{Backlog, LogLocation, StoreLog, delete_receipts_since};
+use holdfast_decision_log::{Backlog, LogLocation, StoreLog, delete_receipts_since, last_served_at};
 use holdfast_integrations::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
@@ -137,6 +137,13 @@ impl Restore {
                 "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
                  restore's backup in place again first",
                 time::Moment(replay_from)
+            );
+        }
+        if last_served_at(rows).await?.is_none() {
+            eprintln!(
+                "warning: the backup is from a store that could run without a decision log. If a node of 0.6.0 \
+                 or earlier ran since the backup, its erasures, redactions, opt-outs and credential changes are \
+                 undone; see docs/runbook/upgrade.md#before-the-level-is-raised"
             );
         }
         if let Some(pause) = pause {
