@@ -293,6 +293,7 @@ impl Replay {
             | Decision::Unsent { session, .. }
             | Decision::FileRemoved { session, .. }
             | Decision::PartyRemoved { session, .. }
+            | Decision::ContactChanged { change: ContactChange::Readdressed { session, .. }, .. }
             | Decision::ClosedByBlock { session }
                 if self.lacks(*session).await =>
             {

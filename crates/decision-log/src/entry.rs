@@ -64,8 +64,9 @@ pub enum ContactChange {
     /// Without `until`, the block was lifted. `visitor` is a hash of whom it applies to.
     #[store(6)]
     Blocked { #[store(8)] unit: String, #[store(9)] visitor: String, #[store(10)] until: Option<Time> },
-    /// The address for replies changed. The log has no addresses, so a restore only stops using the old one.
-    #[store(7)] Readdressed { #[store(7)] session: SessionId },
+    /// The address for replies changed. The log has only a hash of the new one, so a restore stops using any
+    /// other. Release 0.6.0 logs no hash.
+    #[store(7)] Readdressed { #[store(7)] session: SessionId, #[store(11, level = 7)] address_hash: String },
 }
 
 /// A successful compare-and-set, or a stored article.

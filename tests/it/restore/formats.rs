@@ -83,7 +83,7 @@ fn removals_and_contact_changes_keep_their_format() {
         ("note-deleted", of_contact(ContactChange::NoteDeleted { note: EntryId(key) })),
         ("merged", of_contact(ContactChange::Merged { member })),
         ("split", of_contact(ContactChange::Split { member })),
-        ("readdressed", of_contact(ContactChange::Readdressed { session })),
+        ("readdressed", of_contact(ContactChange::Readdressed { session, address_hash: String::new() })),
         ("linked", of_contact(ContactChange::Linked { session })),
         (
             "blocked",

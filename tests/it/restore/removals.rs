@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, restore};
 use crate::admin::accounts::enable_second_factor;
+use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::agent::PASSWORD;
 use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::{API_KEY, NodePlan, center};
@@ -65,6 +66,38 @@ async fn contacts_keep_their_removals_blocks_and_corrections() {
     assert_eq!([&bob, &cyd, &moved].map(|(session, _)| history.contains(session)), [false, true, true]);
     assert_ne!(contact_of(&node, &stranger.0).await, stranger.1);
     assert_eq!(get(&node, &format!("sessions/{}/block", bob.0)).await.ok_json()["blocked"], true);
+}
+
+#[tokio::test]
+async fn an_open_conversation_loses_the_address_that_staff_corrected_after_the_backup() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let mail =
+        format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
+    let mut node = NodePlan::new().center(&(center() + &mail)).env(LOG_VARIABLE, LOG_DIR).start().await;
+    let correct = async |node: &Node, contact: &str, [old, new]: [&str; 2]| {
+        let [old, new] =
+            [old, new].map(|name| json!([{"kind": "email", "value": format!("{name}@example.com")}]));
+        edit(
+            node,
+            &format!("contacts/{contact}"),
+            json!({"remove_identifiers": old, "add_identifiers": new}),
+        )
+        .await;
+    };
+    let once = session_and_contact(&node, "ada").await;
+    let twice = session_and_contact(&node, "bob").await;
+    correct(&node, &twice.1, ["bob", "cyd"]).await;
+    back_up(&mut node, "backup").await;
+
+    correct(&node, &once.1, ["ada", "dee"]).await;
+    correct(&node, &twice.1, ["cyd", "eve"]).await;
+    restore(&mut node, "backup").await;
+
+    for (session, wrong) in [(once.0, "ada@example.com"), (twice.0, "cyd@example.com")] {
+        let page = get(&node, &format!("sessions/{session}/events")).await.ok_json();
+        let mut events = page["events"].as_array().unwrap().iter();
+        assert!(events.any(|event| event["set"]["customer.removed_email"] == wrong), "{page}");
+    }
 }
 
 pub async fn session_with_text(node: &Node, message: &str) -> String {

@@ -8,16 +8,19 @@ use holdfast_decision_log::{ContactChange, Decision, report_loss};
 use holdfast_domain::contact::{
     Change, ChangeRequest, ChangeResult, Contact, ContactError, Edit, Identifier, SessionFacts, limits,
 };
-use holdfast_domain::session::RecordState;
-use holdfast_shard_api::StaffRouter;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::ActRequest;
+use holdfast_domain::session::{RecordState, Rejection};
 use holdfast_shard_api::background::supplied::supplied_by;
 use holdfast_shard_api::contacts::DirectoryError;
+use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 use holdfast_store::contacts::{Hasher, HistoryEntry, HistoryQuery};
 use holdfast_store::rows::ReadError;
 
 use super::ApiState;
 use super::contacts::errors::{problem, unavailable};
 use super::contacts::notify_session;
+use super::reply_address::{readdress_act, typed_address};
 
 /// The changes of one author.
 pub struct ContactLog<'a> {
@@ -27,7 +30,7 @@ pub struct ContactLog<'a> {
 }
 
 impl ContactLog<'_> {
-    /// Logs a change that the directory has stored in the contact `survivor`.
+    /// Logs a stored change that concerns the contact `survivor`.
     pub(super) async fn record(&self, change: &Change, survivor: ContactId) {
         let Some(log) = self.state.decisions.get().filter(|log| log.is_active()) else { return };
         let Ok(entries) = self.entries(change, survivor).await else {
@@ -56,8 +59,10 @@ impl ContactLog<'_> {
                 let profile = reader.link(session).await?.map_or(survivor, |link| link.contact);
                 return Ok(vec![(profile, ContactChange::Linked { session })]);
             }
-            Change::ReplyAddress { conversation, .. } => {
-                return Ok(vec![(survivor, ContactChange::Readdressed { session: conversation.session })]);
+            Change::ReplyAddress { conversation, address } => {
+                let session = conversation.session;
+                let address_hash = self.address_hash(session, address);
+                return Ok(vec![(survivor, ContactChange::Readdressed { session, address_hash })]);
             }
             Change::Edit { edit, .. } if removes(edit) => ContactChange::Removed {
                 attributes: edit.remove.clone(),
@@ -88,6 +93,12 @@ impl ContactLog<'_> {
         format!("{:032x}", Hasher::new(&self.router.secret()).hash("logged identifier", &parts))
     }
 
+    fn address_hash(&self, session: SessionId, address: &str) -> String {
+        let address = address.to_lowercase();
+        let parts = [session.0.as_slice(), address.as_bytes()];
+        format!("{:032x}", Hasher::new(&self.router.secret()).hash("logged reply address", &parts))
+    }
+
     /// A key that identifies the visitor behind a conversation. Two conversations of a contact have the same
     /// key if blocking through either has the same effect.
     fn visitor_key(&self, conversation: &SessionFacts, is_verified: bool) -> String {
@@ -105,13 +116,8 @@ impl ContactLog<'_> {
             (ContactChange::Linked { session }, found) => {
                 return self.link(*session, found.map(|_| id)).await;
             }
-            (ContactChange::Readdressed { session }, _) => {
-                let reader = self.router.contacts();
-                let (head, link) = reader.head_and_link(*session).await.map_err(unavailable)?;
-                let Some(head) = head.filter(|_| link.is_some_and(|it| it.reply_address.is_none())) else {
-                    return Ok(());
-                };
-                Change::ReplyAddress { conversation: reader.session_facts(&head), address: String::new() }
+            (ContactChange::Readdressed { session, address_hash }, _) => {
+                return self.remove_superseded_address(*session, address_hash).await;
             }
             (_, None) => return Ok(()),
             (ContactChange::Removed { attributes, identifiers, tags }, Some(contact)) => {
@@ -142,6 +148,28 @@ impl ContactLog<'_> {
             }
         };
         self.apply(change).await.map(drop)
+    }
+
+    async fn remove_superseded_address(&self, session: SessionId, new_hash: &str) -> Result<(), Problem> {
+        let system = || Principal::from_actor(Actor::System);
+        let summary = match self.router.summary(system(), session).await {
+            Err(RequestError::Rejected(_)) => return Ok(()),
+            summary => summary?,
+        };
+        let is_superseded = |it: String| !it.is_empty() && self.address_hash(session, &it) != new_hash;
+        if !typed_address(&summary).is_some_and(is_superseded) {
+            return Ok(());
+        }
+        if summary.head.state != RecordState::Closed {
+            let act = readdress_act(&summary, "");
+            let request = ActRequest { by: Actor::System, id: self.state.random_id(), known_seq: None, act };
+            match self.router.act(system(), session, request).await {
+                Err(RequestError::Rejected(Rejection::Stopped)) => {}
+                result => return result.map(drop).map_err(Problem::from),
+            }
+        }
+        let conversation = self.router.contacts().session_facts(&summary.head);
+        self.apply(Change::ReplyAddress { conversation, address: String::new() }).await.map(drop)
     }
 
     /// Finds any recent conversation of this visitor. The conversation that led to the block is usually

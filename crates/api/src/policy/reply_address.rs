@@ -15,6 +15,7 @@ use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use holdfast_text::email::is_typo_of;
 
+use super::contact_log::ContactLog;
 use super::contacts::errors::unavailable;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
@@ -53,11 +54,19 @@ fn replacement_address(current: &str, stated: &[String], held: &[String]) -> Opt
 }
 
 /// A web customer's address; empty if staff have removed it.
-fn typed_address(summary: &Summary) -> Option<String> {
+pub(super) fn typed_address(summary: &Summary) -> Option<String> {
     let given =
         Session::reply_address(&summary.data, &summary.head.contact_attributes).map(str::to_lowercase);
     let removed = summary.data.get(REMOVED_EMAIL_KEY).map(|_| String::new());
     given.or(removed).filter(|_| summary.head.channel.is_none())
+}
+
+/// Replaces an open conversation's address, or removes it if `address` is empty.
+pub(super) fn readdress_act(summary: &Summary, address: &str) -> Act {
+    let mut set =
+        BTreeMap::from([(REMOVED_EMAIL_KEY.to_owned(), typed_address(summary).unwrap_or_default())]);
+    set.extend((!address.is_empty()).then(|| (ADDRESS_KEY.to_owned(), address.to_owned())));
+    Act::ChangeUserdata { set, remove: Vec::new() }
 }
 
 #[derive(Clone, Copy)]
@@ -243,14 +252,12 @@ impl Caller {
         let hash = self.state.signer.derive("reply address", &[id.0.as_str()]);
         let id = MessageId(format!("address-{hash:032x}"));
         let session = summary.head.id;
+        let act = readdress_act(summary, &address);
+        let conversation = self.router.contacts().session_facts(&summary.head);
+        let change = Change::ReplyAddress { conversation, address };
         if summary.head.state != RecordState::Closed {
-            let mut set =
-                BTreeMap::from([(REMOVED_EMAIL_KEY.to_owned(), typed_address(summary).unwrap_or_default())]);
-            set.extend((!address.is_empty()).then(|| (ADDRESS_KEY.to_owned(), address.clone())));
-            let act = Act::ChangeUserdata { set, remove: Vec::new() };
             let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: None, act };
             match self.router.act(principal, session, request).await {
-                Ok(_) => return Ok(()),
                 Err(RequestError::Rejected(Rejection::Stopped)) => {}
                 // Do not fail the request: the contact change is already stored, and a retry would be
                 // rejected too.
@@ -258,11 +265,16 @@ impl Caller {
                     tracing::warn!(%session, ?error, "cannot change the address for replies");
                     return Ok(());
                 }
-                Err(error) => return Err(error.into()),
+                // An unknown outcome is logged too, because a retry may find nothing left to change.
+                result => {
+                    let author = self.audit_name();
+                    let log = ContactLog { state: &self.state, router: &*self.router, author: &author };
+                    log.record(&change, summary.head.contact_id.unwrap_or_else(|| session.into())).await;
+                    return result.map(drop).map_err(Problem::from);
+                }
             }
         }
-        let conversation = self.router.contacts().session_facts(&summary.head);
-        self.change_contact(id, Change::ReplyAddress { conversation, address }).await.map(drop)
+        self.change_contact(id, change).await.map(drop)
     }
 
     /// Applies any later address correction to `summary`. A stopped conversation's userdata cannot change, so
