@@ -167,8 +167,14 @@ impl DecisionBuilder<'_> {
     }
 
     /// Marks the conversation, and sends one message: why, until when, and what the customer should provide.
+    /// A customer who has their answer gets none, because no list would keep its promise.
     pub(super) fn defer_reply(&mut self, why: Deferral) {
         self.mark_deferred(why);
+        let is_answered = self.state.first_human_reply().is_some()
+            && self.state.waiting_since(self.rules.service).is_none();
+        if is_answered && !self.state.needs_message() {
+            return;
+        }
         let mut parts = match why {
             Deferral::ServiceClosed => vec![self.closed_text()],
             Deferral::Unstaffed if self.rules.service.is_customized(ServiceText::Nobody) => {

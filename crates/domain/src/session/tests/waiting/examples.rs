@@ -8,7 +8,7 @@ use super::steps::Step::{
     Fail, FailEarlier, FailLate, FollowUp, MachineMail, Promise, Serve, Snooze, Take, Thank, Transfer,
 };
 use super::world::World;
-use crate::session::event::Event;
+use crate::session::event::{Event, EventKind};
 use crate::session::input::Act;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
@@ -173,4 +173,19 @@ fn a_bulk_reply_ends_the_wait_of_a_queued_chat_and_is_emailed_if_the_page_has_ju
     world.advance_ms(world.latest.service.timers.absent_after + 1_000);
     let is_pending = world.latest.session.targets().any(|state| state.pending_seq > state.sent_seq);
     assert!(is_pending, "{}", world.latest.transcript());
+}
+
+#[test]
+fn a_queued_chat_is_promised_no_further_reply_after_a_bulk_reply() {
+    for (steps, is_promised) in [(&[Ask][..], true), (&[Ask, Step::BulkReply][..], false)] {
+        let mut world = World::new(Setup { channel: None, is_async: false, takes_messages: true, ..INBOX });
+        for step in steps {
+            world.perform(*step, 1);
+        }
+        world.advance_ms(world.latest.service.timers.leave_message_after + 1_000);
+        let play = &world.latest;
+        let promises = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains("We will reply"));
+        let state = (play.session.is_left_message(), play.events.iter().any(promises));
+        assert_eq!(state, (true, is_promised), "{}", play.transcript());
+    }
 }
