@@ -335,5 +335,9 @@ test("a supervisor corrects a guessed language, and a queued chat gets a reply o
   await expect(results).toContainText("2 of 2 succeeded");
   await reply();
   await expect(results.locator(".failed")).toHaveText([/already has this reply/, /already has this reply/]);
+  await sue.button("Clear selection").click();
+  await sue.view("My teams");
+  await reply();
+  await expect(results.locator(".failed")).toHaveText([/already has this reply/, /already has this reply/]);
   assert.equal((await tim.texts()).filter((said) => said === LANGUAGES[1].answer("Tim")).length, 1);
 });

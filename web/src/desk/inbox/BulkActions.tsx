@@ -38,7 +38,7 @@ const HOUR_MS = 3_600_000;
 
 type BulkDialog = ComponentType<DialogProps & RunDialogProps>;
 
-/** A row of the board has no language and no `seq`. */
+/** A queued row has no `seq`, and on the board no language either. */
 const withLanguage = async (entry: InboxEntry): Promise<InboxEntry> =>
   isQueuedChat(entry) && !entry.seq
     ? callStaff("GET /v1/inbox/{session}", { path: { session: entry.session } }).catch(() => entry)

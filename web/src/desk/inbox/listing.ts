@@ -35,7 +35,8 @@ async function read(query: Query, scan: Scan) {
   const order = VIEWS_BY_PRIORITY.includes(query.view) && { order: "priority" };
   for (let count = 0; count < scan.pages; count += 1) {
     const page = await callStaff("GET /v1/inbox", { query: { ...query, ...order, cursor: all.cursor, limit: PAGE_ENTRIES } });
-    all.entries.push(...page.entries);
+    // A message in a queue does not update the list's `seq`. Without one, a bulk action reads the current one.
+    all.entries.push(...page.entries.map((entry) => (entry.status === "waiting" ? { ...entry, seq: 0 } : entry)));
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";
     if (!all.cursor) break;
