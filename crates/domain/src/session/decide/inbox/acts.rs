@@ -18,7 +18,7 @@ const SPAM_DISPOSITION: &str = "spam";
 
 impl Session {
     /// Rejects a reply whose sender has not seen a failed write, which it may report as done. A guarded one is
-    /// also rejected over a colleague's reply.
+    /// also rejected over a colleague's reply, and in bulk over a customer's message.
     pub(in crate::session::decide) fn check_reply_collision(
         &self,
         caller: &Caller<'_>,
@@ -46,7 +46,13 @@ impl Session {
         let state = &self.inbox;
         let is_own = caller.agent.is_some() && caller.agent == state.last_replier.as_ref();
         let latest = if is_own { state.last_other_reply } else { state.reply };
-        if latest > after { Err(Rejection::AlreadyAnswered) } else { Ok(()) }
+        if latest > after {
+            return Err(Rejection::AlreadyAnswered);
+        }
+        let Some(after) = after.filter(|_| act.email().is_some_and(|(_, whole)| whole.is_bulk)) else {
+            return Ok(());
+        };
+        if self.park.last_customer_seq > after { Err(Rejection::UnreadMessages) } else { Ok(()) }
     }
 }
 

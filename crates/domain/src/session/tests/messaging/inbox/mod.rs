@@ -3,14 +3,14 @@
 mod invariants;
 mod priority;
 
-use holdfast_base::types::{AgentId, PartyId};
+use holdfast_base::types::{AgentId, MessageId, PartyId, Seq};
 use holdfast_config::center::Agent;
 
 use super::sending::{customer_writes, init_on, with_channels};
 use crate::session::event::*;
-use crate::session::input::Act;
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::Harness;
-use crate::session::{Inbox, Phase, Session};
+use crate::session::{Inbox, Phase, Presence, Rejection, Session};
 
 fn with_inbox(steps: &str) -> Harness {
     let mut play = with_channels(steps);
@@ -143,6 +143,24 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
     }
     assert_eq!((play.output.as_str(), play.session.parties().count()), ("", 32));
     assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
+}
+
+fn bulk_reply_rejection(play: &Harness, who: &str, after: Seq) -> Option<Rejection> {
+    let email = Some(Box::new(WholeEmail { is_chat: true, is_bulk: true, ..WholeEmail::default() }));
+    let text = "The shop works again.".into();
+    let act = Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: false, email };
+    let request = ActRequest { by: play.by(who), id: MessageId("bulk".into()), known_seq: Some(after), act };
+    play.session.decide(&mut Presence::default(), &Input::Request(request), &play.rules(), play.now).err()
+}
+
+#[test]
+fn a_bulk_reply_skips_a_customer_who_has_written_again() {
+    let mut play = with_inbox("");
+    customer_writes(&mut play, "wa");
+    let selected = play.session.seq();
+    play.script("+1s customer says Also, cancel order 4711.");
+    assert_eq!(bulk_reply_rejection(&play, "eve", selected), Some(Rejection::UnreadMessages));
+    assert_eq!(bulk_reply_rejection(&play, "eve", play.session.seq()), None);
 }
 
 #[test]
