@@ -18,7 +18,7 @@ const SPAM_DISPOSITION: &str = "spam";
 
 impl Session {
     /// Rejects a reply whose sender has not seen a failed write, which it may report as done. A guarded one is
-    /// also rejected over a colleague's reply, and in bulk over a customer's message.
+    /// also rejected over a colleague's reply, and in bulk over their assignment or a customer's message.
     pub(in crate::session::decide) fn check_reply_collision(
         &self,
         caller: &Caller<'_>,
@@ -52,6 +52,11 @@ impl Session {
         let Some(after) = after.filter(|_| act.email().is_some_and(|(_, whole)| whole.is_bulk)) else {
             return Ok(());
         };
+        let assignee =
+            self.inbox().filter(|it| it.last_assignment.seq > after).and_then(|it| it.assignee.as_ref());
+        if assignee.is_some() && assignee != caller.agent {
+            return Err(Rejection::AlreadyAssigned);
+        }
         if self.park.last_customer_seq > after { Err(Rejection::UnreadMessages) } else { Ok(()) }
     }
 }

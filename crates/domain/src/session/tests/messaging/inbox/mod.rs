@@ -164,6 +164,17 @@ fn a_bulk_reply_skips_a_customer_who_has_written_again() {
 }
 
 #[test]
+fn a_bulk_reply_skips_what_a_colleague_has_taken_since() {
+    let mut play = with_inbox("");
+    customer_writes(&mut play, "wa");
+    let selected = play.session.seq();
+    play.ask(play.by("adam"), Act::Pull(Pull::default()));
+    assert_eq!(bulk_reply_rejection(&play, "eve", selected), Some(Rejection::AlreadyAssigned));
+    assert_eq!(bulk_reply_rejection(&play, "adam", selected), None);
+    assert_eq!(bulk_reply_rejection(&play, "eve", play.session.seq()), None);
+}
+
+#[test]
 fn the_job_assigns_only_what_is_unchanged_and_waits() {
     let assign = |play: &mut Harness, by, agent: &str, listed| {
         play.ask(by, Act::Assign { agent: AgentId(agent.into()), listed });
