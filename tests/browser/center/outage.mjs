@@ -287,7 +287,8 @@ test("a bulk reply names its services, and skips a queued chat of a service with
 });
 
 test("a supervisor creates a priority tag on a contact, and undoes a snooze", async ({ startNode, person }) => {
-  const { node, api } = await outage(startNode, customersOf("Alice Bernd"));
+  const { node, api, sessions } = await outage(startNode, customersOf("Alice Bernd Chloe"));
+  await api.call("POST", `sessions/${sessions.Chloe}/messages`, { text: "It works again." });
   const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
   await sue.view("Open");
   await sue.open("Bernd");
@@ -300,13 +301,16 @@ test("a supervisor creates a priority tag on a contact, and undoes a snooze", as
   await expect(sue.page.locator(".entries .chip.priority")).toHaveText("Press");
 
   const results = sue.page.locator(".bulk-results");
+  await expect(sue.section("Replied").locator(".line")).toHaveCount(1);
   await sue.button("Select the group Needs reply").click();
+  await sue.button("Select the group Replied").click();
   await sue.button("Snooze", sue.page.locator(".list-tools")).click();
   await sue.button("Snooze", sue.dialog()).click();
-  await expect(results).toContainText("2 of 2 succeeded");
+  await expect(results).toContainText("3 of 3 succeeded");
   const assignees = async (view) => (await api.call("GET", `inbox?view=${view}`)).entries.map(({ agent }) => agent ?? "");
-  await expect.poll(() => assignees("parked")).toHaveLength(2);
+  await expect.poll(() => assignees("parked")).toHaveLength(3);
   await sue.button("Undo", results).click();
+  await expect(results).toContainText("2 of 2 succeeded");
   await expect.poll(() => assignees("open")).toEqual(["", ""]);
 });
 

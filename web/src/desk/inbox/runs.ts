@@ -142,7 +142,8 @@ async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void>
     async (entry) => {
       const { isDone, text } = rows.find((row) => row.entry.session === entry.session)?.result ?? (await attempt(entry));
       if (!isDone) throw new Skipped(text);
-      return "due" in run.plan && entry.status === "open" ? { text, undo: unsnooze } : text;
+      // The end of a snooze starts a wait, which an answered conversation did not have.
+      return "due" in run.plan && entry.status === "open" && entry.inbox?.waiting_since ? { text, undo: unsnooze } : text;
     },
   );
   // After a sign-in has expired, the next one continues the run.
