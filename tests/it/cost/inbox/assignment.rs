@@ -2,12 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use axum::body::Body;
+use axum::http::Request;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_shard_api::Principal;
 use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::Table;
 use serde_json::{Value, json};
+use tower::ServiceExt as _;
 
 use super::super::cluster::Cluster;
 use super::super::{NEWEST, call, round_trip, text};
@@ -40,6 +43,20 @@ impl Team {
 
     async fn post(&self, token: &str, path: &str, body: Value) -> Value {
         call(&self.cluster.nodes[0].staff, &format!("/v1/{path}"), token, body).await
+    }
+
+    async fn reply_in_bulk(&self, token: &str, session: &str) {
+        let message = json!({"text": "The shop works again.", "bulk": true});
+        let form =
+            format!("--b\r\nContent-Disposition: form-data; name=message\r\n\r\n{message}\r\n--b--\r\n");
+        let request = Request::post(format!("/v1/sessions/{session}/messages"))
+            .header("authorization", format!("Bearer {token}"))
+            .header("idempotency-key", "bulk")
+            .header("content-type", "multipart/form-data; boundary=b")
+            .body(Body::from(form))
+            .expect("a request");
+        let response = self.cluster.nodes[0].staff.clone().oneshot(request).await.expect("a response");
+        assert!(response.status().is_success(), "{response:?}");
     }
 
     /// Lets time pass, in which those who are present stay signed in.
@@ -188,6 +205,40 @@ async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_m
     team.post(&token, "sign-out", json!({})).await;
     team.advance_secs(400).await;
     assert_eq!(team.loads().await, "a0:1 a2:2", "without a free colleague");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_a_bulk_reply_has_answered_is_assigned_only_after_a_message_or_a_transfer() {
+    let timers = "reply_target = '8h'\ntimers = { absent_after = '1s', leave_after = '2s' }";
+    let mut team = Team::start(3, |center| {
+        center.replace("reply_target = '8h'", timers).replace("assign_up_to = 5", "assign_up_to = 3")
+    })
+    .await;
+    let mut answered = Vec::new();
+    for _ in 0..12 {
+        let body = json!({"service": "team", "text": "Where is my parcel?"});
+        answered.push(call(&team.cluster.nodes[0].public, "/v1/sessions", "", body).await);
+        team.cluster.advance_ms(1_000).await;
+    }
+    team.advance_secs(10).await;
+    let token = team.cluster.token_of("a0").await;
+    for created in &answered {
+        team.reply_in_bulk(&token, &text(&created["session"])).await;
+    }
+    let waiting = team.start_sessions(0..1).await;
+    team.arrive(&["a2"]).await;
+    team.advance_secs(20).await;
+    assert_eq!(team.assignees().await, [(waiting[0].clone(), "a2".into())].into());
+    team.advance_secs(30).await;
+    assert_eq!(team.loads().await, "a2:1");
+
+    let path = format!("/v1/sessions/{}/messages", text(&answered[0]["session"]));
+    let message = json!({"id": "again", "text": "And where is my refund?"});
+    call(&team.cluster.nodes[0].public, &path, &text(&answered[0]["token"]), message).await;
+    let path = format!("sessions/{}/transfer", text(&answered[1]["session"]));
+    team.post(&token, &path, json!({"queue": "support"})).await;
+    team.advance_secs(40).await;
+    assert_eq!(team.loads().await, "a2:3");
 }
 
 #[tokio::test(start_paused = true)]

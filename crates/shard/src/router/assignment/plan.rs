@@ -260,7 +260,7 @@ fn shortlist(items: Vec<&OpenSession>, room: usize) -> Vec<&OpenSession> {
     if others.len() > room {
         others.select_nth_unstable_by_key(room, |item| item.row.key);
         listed.extend_from_slice(&others[..room]);
-        others.select_nth_unstable_by_key(room, |item| (Reverse(item.row.placement.priority), item.row.key));
+        others.select_nth_unstable_by_key(room, |item| (Reverse(item.priority()), item.row.key));
     }
     listed.extend(others.into_iter().take(room));
     listed
@@ -270,7 +270,7 @@ fn request(item: &OpenSession, name: &str, queue: &Queue, tiers: &[Tier]) -> Rou
     let placement = &item.row.placement;
     RoutingRequest {
         queue: name.to_owned(),
-        priority: placement.priority,
+        priority: item.priority(),
         waiting_since: item.row.key.at,
         unit: Some(queue.unit.clone()),
         requirements: Requirements { tiers: tiers.to_vec(), ..Requirements::default() },

@@ -9,8 +9,8 @@ use super::plan::Shift;
 
 /// Milliseconds for which the job waits for a list to show its attempt, before it tries again.
 const ATTEMPT_TIMEOUT_MS: u64 = 30_000;
-/// Milliseconds between two checks of whether a conversation of a departed assignee waits.
-const DEPARTED_CHECK_INTERVAL_MS: u64 = 30_000;
+/// Milliseconds between two checks of whether an idle conversation, or one of a departed assignee, waits.
+const WAIT_CHECK_INTERVAL_MS: u64 = 30_000;
 /// The same for the other assigned rows, while work is unassigned. A failover may leave the row of a finished
 /// conversation behind, which would count against its agent's limit.
 const LOAD_CHECK_INTERVAL_MS: u64 = 600_000;
@@ -23,6 +23,7 @@ pub(super) struct OpenSession {
     /// The agent who had it before it was returned to the same queue, and who does not get it back.
     pub(super) returned_by: Option<AgentId>,
     attempt: Option<Attempt>,
+    was_rejected: bool,
     /// When its row was first seen, or its head was last read.
     checked_at: Time,
     /// Whether it waits for staff; `None` until its head is read.
@@ -42,6 +43,15 @@ impl OpenSession {
     /// The agent against whose limit it counts.
     pub(super) fn holder(&self) -> Option<&AgentId> {
         self.attempt.as_ref().and_then(|it| it.agent.as_ref()).or(self.row.placement.assignee.as_ref())
+    }
+
+    /// Whether it is unassigned, and its head shows that nobody waits.
+    fn is_idle(&self) -> bool {
+        self.row.placement.assignee.is_none() && self.is_waiting == Some(false) && self.service.is_some()
+    }
+
+    pub(super) fn priority(&self) -> i32 {
+        if self.is_idle() { i32::MIN } else { self.row.placement.priority }
     }
 
     /// Its queue, unless the unit no longer has that.
@@ -66,7 +76,8 @@ impl OpenSession {
         let is_released =
             |agent| self.is_waiting == Some(true) && shift.has_departed(agent, unit, center, now);
         let is_free = self.attempt.is_none() && self.row.placement.assignee.as_ref().is_none_or(is_released);
-        is_free.then(|| self.assigning_queue(unit, center))?
+        let is_answered = self.was_rejected && self.is_idle();
+        (is_free && !is_answered).then(|| self.assigning_queue(unit, center))?
     }
 }
 
@@ -105,6 +116,7 @@ impl UnitWork {
                         row,
                         returned_by,
                         attempt: None,
+                        was_rejected: false,
                         checked_at: now,
                         is_waiting: None,
                         service: None,
@@ -124,6 +136,8 @@ impl UnitWork {
         now: Time,
     ) -> Vec<RowKey> {
         let has_backlog = self.0.iter().any(|item| item.queue_to_assign(unit, shift, center, now).is_some());
+        // A bulk reply leaves many idle conversations, which would otherwise be found one rejection at a time.
+        let has_idle = self.0.iter().any(OpenSession::is_idle);
         let due_at = |item: &OpenSession| {
             if item.attempt.as_ref().is_some_and(|it| it.agent.is_none() && it.at >= item.checked_at) {
                 return Some(Time(0));
@@ -133,11 +147,14 @@ impl UnitWork {
             if is_free && item.is_waiting.is_none() && item.valid_queue(unit, center).is_none() {
                 return Some(Time(0));
             }
-            assignee?;
+            let may_be_idle = item.is_idle() || has_idle && item.is_waiting.is_none();
+            if assignee.is_none() && !may_be_idle {
+                return None;
+            }
             if is_free {
                 item.assigning_queue(unit, center)?;
                 return Some(
-                    item.is_waiting.map_or(Time(0), |_| item.checked_at.plus(DEPARTED_CHECK_INTERVAL_MS)),
+                    item.is_waiting.map_or(Time(0), |_| item.checked_at.plus(WAIT_CHECK_INTERVAL_MS)),
                 );
             }
             has_backlog.then(|| item.checked_at.plus(LOAD_CHECK_INTERVAL_MS))
@@ -164,7 +181,10 @@ impl UnitWork {
     }
 
     pub(super) fn record_attempt(&mut self, session: SessionId, agent: Option<AgentId>, at: Time) {
-        self.change(session, |item| item.attempt = Some(Attempt { at, agent }));
+        self.change(session, |item| {
+            item.was_rejected = agent.is_none();
+            item.attempt = Some(Attempt { at, agent });
+        });
     }
 
     fn change(&mut self, session: SessionId, change: impl FnOnce(&mut OpenSession)) {

@@ -155,6 +155,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Decides [`Act::Assign`]. It replaces an assignee only while the conversation waits, and is no transfer.
+    /// An answered one needs no agent, unless a transfer or a message has made it unread.
     pub(in crate::session::decide) fn assign_by_job(
         &mut self,
         caller: &Caller<'_>,
@@ -165,9 +166,10 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::NotAllowed);
         }
         let is_free = self.state.inbox().is_some_and(|inbox| {
+            let is_answered = self.state.inbox.reply.is_some() && inbox.last_unread.is_none();
             inbox.open_since.is_some()
                 && inbox.last_assignment.seq <= listed
-                && (inbox.assignee.is_none() || inbox.wait.is_some())
+                && (inbox.assignee.is_none() && !is_answered || inbox.wait.is_some())
         });
         if !is_free || self.state.completion().is_some() {
             return Err(Rejection::AlreadyAssigned);
