@@ -9,6 +9,7 @@ use anyhow::{Context as _, bail};
 use holdfast_api::ApiState;
 use holdfast_api::policy::contact_log::ContactLog;
 use holdfast_api::policy::files::replay_removal;
+use holdfast_api::policy::replay_suppression;
 use holdfast_api::routes::staff::repeat_redaction;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
@@ -264,6 +265,7 @@ impl Replay {
             {
                 requests.extend(holdfast_privacy::request_to_repeat(&change.partition, &change.value));
             }
+            fail_if_retryable("fingerprints", replay_suppression(&*self.router, decision).await)?;
             self.repeat(decision).await?;
         }
         let requests = Vec::from_iter(requests);
@@ -328,7 +330,7 @@ impl Replay {
             Decision::ClosedByBlock { session } => {
                 (*session, self.act(*session, self.shared.random_id(), Act::Close).await)
             }
-            Decision::FileRemoved { session, seq, key } => {
+            Decision::FileRemoved { session, seq, key, .. } => {
                 let copy = FileCopy { session: *session, key: *key };
                 (
                     *session,

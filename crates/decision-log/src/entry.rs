@@ -33,7 +33,14 @@ pub enum Decision {
     },
     /// The file that event `seq` shared under `key` was deleted.
     #[store(6)]
-    FileRemoved { #[store(5)] session: SessionId, #[store(11)] seq: Seq, #[store(12)] key: u128 },
+    FileRemoved {
+        #[store(5)] session: SessionId,
+        #[store(11)] seq: Seq,
+        #[store(12)] key: u128,
+        #[store(17, level = 7)] thread: Option<SessionId>,
+        /// As [`Redaction::fingerprints`], for the content of a received file.
+        #[store(18, level = 7)] fingerprints: Bytes,
+    },
     #[store(7)]
     ContactChanged {
         #[store(13)] contact: ContactId,

@@ -8,7 +8,20 @@ import time
 import unittest
 import urllib.error
 
-from harness import BINARY, KEY, PNG, Customers, Node, channel, compose, form, new_text, text_of, until
+from harness import (
+    BINARY,
+    KEY,
+    PNG,
+    Customers,
+    Node,
+    attach,
+    channel,
+    compose,
+    form,
+    new_text,
+    text_of,
+    until,
+)
 from servers import MailServers
 
 TABLES = """
@@ -278,6 +291,10 @@ class Restore(unittest.TestCase):
             secret = receive("secret", "Password quokka42")
             seq = own.events(secret, email=True)[0]["seq"]
             own.act(secret, f"messages/{seq}/redact", ranges=[{"start": 9, "end": 17}])
+            deliver(attach(compose("scan", "My passport"), b"P<D<<QUOKKA"), mailbox="restored")
+            scan = own.session("scan")
+            (file,) = own.wait(scan, kind="file")
+            own.call(f"/v1/sessions/{scan}/files/{file['seq']}", method="DELETE")
             target = {"session": receive("erased", "Forget me"), "reference": "R", "confirmed_count": 1}
             erasure = f"/v1/admin/erasures/{own.call('/v1/admin/erasures', target)['id']}"
             until("the erasure", lambda: own.call(erasure)["status"] == "complete")
@@ -287,6 +304,10 @@ class Restore(unittest.TestCase):
             store("restore", "--data", "data")
             own.start()
             until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
-            until("the emails", lambda: len(list(own.records())) >= 3 and not servers.count("restored"), 20)
-            texts = sorted(text for it in own.records() for text in own.texts(it["session"]))
+            until("the emails", lambda: len(list(own.records())) >= 4 and not servers.count("restored"), 20)
+            others = [it["session"] for it in own.records() if it["session"] != scan]
+            texts = sorted(text for session in others for text in own.texts(session))
             self.assertEqual(texts, ["In the backup", "Not in the backup", "Password ********"])
+            (message,) = own.events(scan, type="message", email=True)
+            self.assertIn("[File with erased or redacted content removed]", message["text"])
+            self.assertEqual(own.events(scan, kind="file"), [])

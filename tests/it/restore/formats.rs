@@ -75,7 +75,10 @@ fn removals_and_contact_changes_keep_their_format() {
         ),
         ("party-removed", Decision::PartyRemoved { session, party: PartyId(2) }),
         ("closed-by-block", Decision::ClosedByBlock { session }),
-        ("file-removed", Decision::FileRemoved { session, seq: Seq(2), key }),
+        (
+            "file-removed",
+            Decision::FileRemoved { session, seq: Seq(2), key, thread: None, fingerprints: Bytes::new() },
+        ),
         (
             "removed",
             of_contact(ContactChange::Removed { attributes: words(), identifiers: words(), tags: words() }),

@@ -13,7 +13,7 @@ use holdfast_audit::Outcome;
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
-use holdfast_decision_log::Redaction;
+use holdfast_decision_log::{Decision, Redaction};
 use holdfast_domain::contact::{self, Contact, ContactRequest};
 use holdfast_domain::session::event::{Actor, EventKind, MessageRedacted};
 use holdfast_domain::session::{Head, RecordState, Rejection};
@@ -345,6 +345,18 @@ pub struct RedactPermit {
     head: Arc<Head>,
 }
 
+/// Stores a decision's fingerprints of removed content, even if a restored backup lacks the conversation.
+pub async fn replay_suppression(router: &dyn StaffRouter, decision: &Decision) -> Result<(), Problem> {
+    let (Decision::Redacted { redaction: Redaction { session, thread: Some(thread), fingerprints, .. } }
+    | Decision::FileRemoved { session, thread: Some(thread), fingerprints, .. }) = decision
+    else {
+        return Ok(());
+    };
+    let keys: Vec<_> = fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
+    let (prints, all) = (Fingerprints::new(router), Fingerprint::read_all(&keys));
+    prints.store_redacted(*thread, *session, &all).await.map_err(|_| Code::Unknown.into())
+}
+
 const HEAD_POLL_DELAYS_MS: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];
 
 impl RedactPermit {
@@ -432,18 +444,6 @@ impl RedactPermit {
         let prints = Fingerprints::new(&*self.router);
         let all = texts.iter().filter_map(|text| prints.compute(text));
         (self.head.thread_id(), all.flat_map(|it| it.to_bytes()).collect())
-    }
-
-    /// Stores what [`Self::suppression_entry`] returned, even if a restored backup lacks the conversation.
-    pub async fn replay_suppression(
-        router: &Arc<dyn StaffRouter>,
-        logged: &Redaction,
-    ) -> Result<(), Problem> {
-        let Some(thread) = logged.thread else { return Ok(()) };
-        let keys: Vec<_> =
-            logged.fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
-        let (prints, all) = (Fingerprints::new(&**router), Fingerprint::read_all(&keys));
-        prints.store_redacted(thread, logged.session, &all).await.map_err(|_| Code::Unknown.into())
     }
 
     /// Waits until the head that lists show reflects the redaction with this seq.

@@ -65,6 +65,7 @@ pub(crate) use boards::view::OverviewIndex;
 pub(crate) use boards::{BoardFeed, Boards, board_frame, team_board_changed};
 pub use caller::require_permission;
 pub(crate) use caller::{AdminAccess, Backend, Caller, MaintenanceAccess, require_maintenance};
+pub use conversation::replay_suppression;
 pub(crate) use conversation::{ReadKind, RedactPermit, SessionPermit, admit_reader};
 pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{FollowUpPermit, ThreadEnd, latest_follow_up_count};

@@ -3,7 +3,6 @@
 use holdfast_api_types::errors::conversions::unavailable;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
-use holdfast_decision_log::Decision;
 use holdfast_files::FileCopy;
 
 use super::serve::{SharedFileInfo, replay_removal};
@@ -30,14 +29,16 @@ pub(crate) async fn remove_copies(
             let is_copy = |it: &SharedFileInfo| {
                 it.id.sha256 == file.id.sha256 || is_sent && (&it.name, it.bytes) == (&file.name, file.bytes)
             };
-            copies.extend(SharedFileInfo::of(event).filter(is_copy).map(|copy| (event.seq, copy.id.key)));
+            copies.extend(SharedFileInfo::of(event).filter(is_copy).map(|copy| (event.seq, copy)));
         });
         visits.await.map_err(unavailable)?;
         let session = forward.session();
-        for (seq, key) in copies {
+        for (seq, copy) in copies {
+            let decision = copy.removal_decision(state, session, seq).await?;
+            let key = copy.id.key;
             replay_removal(state, forward.principal().clone(), FileCopy { session, key }, seq).await?;
             if let Some(log) = state.decisions.get() {
-                log.record(&Decision::FileRemoved { session, seq, key }).await;
+                log.record(&decision).await;
             }
         }
     }

@@ -13,7 +13,7 @@ use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_decision_log::Decision;
-use holdfast_domain::session::event::{Event, EventKind, Notice};
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::{content_type, is_inline_image, is_playable};
@@ -31,7 +31,7 @@ use crate::auth::token::{Claim, SharedFile};
 use crate::http::Params;
 use crate::policy::access::guard::guard_response;
 use crate::policy::through::still_holds;
-use crate::policy::{ApiState, Permission, Rights};
+use crate::policy::{ApiState, Permission, RedactPermit, Rights};
 
 /// A short-lived download link.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -58,6 +58,7 @@ pub(crate) struct SharedFileInfo {
     pub bytes: u64,
     pub at: Time,
     mime: String,
+    is_from_channel: bool,
 }
 
 /// The file that an event shares, if the caller may see the event.
@@ -79,14 +80,33 @@ async fn find(
 
 impl SharedFileInfo {
     pub(crate) fn of(event: &Event) -> Option<Self> {
-        let EventKind::Notice(Notice::File { name, bytes, mime, .. }) = &event.what else { return None };
+        let EventKind::Notice(Notice::File { name, bytes, mime, meta, .. }) = &event.what else {
+            return None;
+        };
         Some(Self {
             id: uploaded_file_id(event)?,
             name: name.clone(),
             bytes: *bytes,
             at: event.at,
             mime: mime.clone(),
+            is_from_channel: meta.as_ref().is_some_and(|meta| meta.attachment_seq.is_some()),
         })
+    }
+
+    pub(super) async fn removal_decision(
+        &self,
+        state: &ApiState,
+        session: SessionId,
+        seq: Seq,
+    ) -> Result<Decision, Problem> {
+        let permit = match state.node_router.get().filter(|_| self.is_from_channel) {
+            Some(router) => RedactPermit::internal(router, session, Actor::System).await?,
+            None => None,
+        };
+        let (thread, fingerprints) =
+            permit.map(|it| it.suppression_entry(&[self.id.sha256_hex()].into())).unzip();
+        let fingerprints = fingerprints.unwrap_or_default();
+        Ok(Decision::FileRemoved { session, seq, key: self.id.key, thread, fingerprints })
     }
 }
 
@@ -319,6 +339,7 @@ pub async fn remove(
     let files = file_store(state)?;
     let file = find(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
+    let decision = Box::pin(file.removal_decision(state, session, seq)).await?;
     // First record the file in the file store's ledger. If this process stops midway, a background sweep
     // finds the entry and checks whether to delete the file.
     let noted = files.add_to_ledger(copy).await?;
@@ -335,7 +356,7 @@ pub async fn remove(
         Err(error) => return Err(error.into()),
     }
     if let Some(log) = state.decisions.get() {
-        log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
+        log.record(&decision).await;
     }
     files.delete_or_hide(&noted, state.runtime.now()).await?;
     Box::pin(remove_copies(state, session, &file)).await

@@ -49,8 +49,9 @@ impl Inbox {
         let count = message.files.len();
         let is_removed = |file: &MediaRef| {
             has_quote && file.mime.as_deref() == Some("message/rfc822")
-                || QuotableContent::file_hashes(file)
-                    .any(|key| prints.compute(key).is_some_and(|it| erased.contains(&it)))
+                || QuotableContent::file_hashes(file).any(|key| {
+                    prints.compute(key).is_some_and(|it| erased.contains(&it) || redacted.contains(&it))
+                })
         };
         message.files.retain(|file| !is_removed(file));
         if message.files.len() < count {

@@ -94,7 +94,6 @@ pub async fn repeat_redaction(
     router: &Arc<dyn StaffRouter>,
     logged: &holdfast_decision_log::Redaction,
 ) -> Result<(), Problem> {
-    RedactPermit::replay_suppression(router, logged).await?;
     let by = Actor::Integration("restore".into());
     let Some(permit) = RedactPermit::internal(router, logged.session, by).await? else { return Ok(()) };
     let event = match readable_event(state, permit.principal(), logged.session, logged.seq).await {
