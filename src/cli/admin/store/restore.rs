@@ -141,9 +141,9 @@ impl Restore {
         }
         if last_served_at(rows).await?.is_none() {
             eprintln!(
-                "warning: the backup is from a store that could run without a decision log. If a node of 0.6.0 \
-                 or earlier ran since the backup, its erasures, redactions, opt-outs and credential changes are \
-                 undone; see docs/runbook/upgrade.md#before-the-level-is-raised"
+                "warning: the backup is from a store that could run without a decision log. If a node of \
+                 0.6.0 or earlier ran without one since, its erasures, redactions, opt-outs and credential \
+                 changes are undone; see docs/runbook/upgrade.md#before-the-level-is-raised"
             );
         }
         if let Some(pause) = pause {
