@@ -98,7 +98,8 @@ pub fn configure(
     let binary = &cluster.plan.binary;
     let file = cluster.plan.folder.with_file_name("center.toml");
     let token = &staff.sign_in("sue", "holdfast-demo", None, Some(&idempotency_key("admin")))?;
-    load::write(binary, &file, LOAD_SESSIONS_AND_AGENTS)?;
+    let (sessions, agents) = LOAD_SESSIONS_AND_AGENTS;
+    load::write(binary, &file, sessions, agents)?;
     let sample = run_holdfast(cluster, token, &["export"])?;
     let mut center =
         [&sample, &std::fs::read_to_string(&file)?, TABLES, rules::RULES_TOML, tables].join("\n");

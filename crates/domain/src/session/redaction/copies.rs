@@ -281,9 +281,9 @@ impl<'a> CopyFinder<'a> {
     fn add(&mut self, event: &Event, field: &str, text: &str, ranges: Vec<CharRange>) {
         if self.copies.len() <= FIELD_REDACTIONS_MAX {
             let copy = PlannedRedaction::for_field(self.state, event, field, text, ranges);
-            self.inheritable.extend(InheritableValue::from_redaction(&copy, field.1));
+            self.inheritable.extend(InheritableValue::from_redaction(&copy, text));
             self.copies.push(copy);
-            self.fields_to_redact.insert((field.0.to_owned(), field.1.to_owned()));
+            self.fields_to_redact.insert((field.to_owned(), text.to_owned()));
         }
     }
 }
