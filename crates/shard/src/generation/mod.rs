@@ -152,7 +152,8 @@ pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>
         if (stored.generation, stored.fenced_below) != (generation, generation) {
             return Ok(Some(stored.clone()));
         }
-        match try_take_next(rows, known, stored.shard_count, stored.secret).await? {
+        let (shards, secret) = (stored.shard_count, stored.secret);
+        match try_take_next(rows, known, shards, secret).await? {
             TakeOutcome::Now(skipped) => return Ok(Some(skipped)),
             TakeOutcome::Conflict(found) => known = found,
         }
