@@ -74,7 +74,7 @@ async function sr(e,t,n){let{agent:r,bulk:i,tab:a}=e
 ,s=async e=>{let n=await or(t,e,r).then(e=>({isDone:!0,text:e}),e=>({isDone:!1,text:ot(e)}))
 ;return o()?a.get(J(e.session))&&a.set(J(e.session),{entry:e,result:n}):i.stop(),n}
 ;await i.run(n.map(({entry:e})=>e),async e=>{let{isDone:r,text:i}=n.find(t=>t.entry.session===e.session)?.result??await s(e)
-;if(!r)throw new L(i);return`due`in t.plan&&e.status===`open`?{text:i,undo:er}:i}),o()&&(lr(e),`texts`in t.plan&&i.selected.peek().length===0&&a.remove(q))
+;if(!r)throw new L(i);return`due`in t.plan&&e.status===`open`&&e.inbox?.waiting_since?{text:i,undo:er}:i}),o()&&(lr(e),`texts`in t.plan&&i.selected.peek().length===0&&a.remove(q))
 }
 async function cr(e){let t=e.tab.get(K)
 ;if(!t||e.bulk.isRunning)return!1;let n=t.sessions.flatMap(t=>e.tab.get(J(t))??[])

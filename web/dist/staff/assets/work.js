@@ -930,7 +930,7 @@ var h3=20
 ,r=e6.includes(e.view)&&{order:`priority`}
 ;for(let i=0
 ;i<t.pages;i+=1){let i=await N(`GET /v1/inbox`,{query:{...e,...r,cursor:n.cursor,limit:50}})
-;if(n.entries.push(...i.entries),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+_3
+;if(n.entries.push(...i.entries.map(e=>e.status===`waiting`?{...e,seq:0}:e)),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+_3
 }return{...n,entries:e1(n.entries)}}
 var n6=class extends ii{constructor(e){let t={pages:h3,notBefore:0}
 ;super(()=>(t.notBefore=0,Promise.all(e.map(e=>t6(e,t))))),this.entries=P(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=P(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
