@@ -140,12 +140,7 @@ fn built(
     let audit_log = start_audit_log(settings, &*router);
     let statistics = MaintenanceTask::new(router.journals());
     let finalizer = statistics.finalizer();
-    let jobs = [router.parked_copy_job(), router.absent_assignees_job(), Some(router.assignment_job())];
-    jobs.into_iter().flatten().for_each(|job| router.register_job(job));
-    router.register_job(Arc::new(statistics));
-    router.register_job(Arc::new(ServiceLevelMetrics::new(router.journals())));
-    let scraped = Arc::downgrade(&router);
-    before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::record_follow_ups(&**it)));
+    register_jobs_and_metrics(&router, statistics);
     export::start(settings, &*router)?;
     let shared =
         holdfast_api::ApiState::new(router.clone(), signer, runtime, Arc::new(audit), client_rules, files);
@@ -196,6 +191,15 @@ fn built(
         drain: Box::new(move || drain(shared, stop, deadline)),
         close,
     })
+}
+
+fn register_jobs_and_metrics(router: &Arc<dyn StaffRouter>, statistics: MaintenanceTask) {
+    let jobs = [router.parked_copy_job(), router.absent_assignees_job(), Some(router.assignment_job())];
+    jobs.into_iter().flatten().for_each(|job| router.register_job(job));
+    router.register_job(Arc::new(statistics));
+    router.register_job(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    let scraped = Arc::downgrade(router);
+    before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::record_follow_ups(&**it)));
 }
 
 fn configure_console(settings: &Settings, console: &admin::config::Console) {

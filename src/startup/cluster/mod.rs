@@ -90,13 +90,11 @@ struct PeerNetwork {
 
 /// Bootstraps or joins the cluster, and starts the shards.
 pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
-    let settings = inputs.settings;
+    let Inputs { settings, lifecycle, runtime, .. } = inputs;
     let PeerSocket { socket, tls } = inputs.peer;
     let socket = socket.context("the node has no peer port")?;
     let here = socket.local_addr().context("cannot read the address of the peer port")?;
     let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
-    let lifecycle = inputs.lifecycle;
-    let runtime = inputs.runtime;
     let rows = inputs.rows.clone();
     let within = inputs.join_timeout;
     let founding =
@@ -133,13 +131,8 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
         fence_check_pace: inputs.fence_checks,
     };
     let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
-    let ports = Ports {
-        ownership_log,
-        peers,
-        takeover_log,
-        outbound: outside.clone(),
-        local: settings.local_settings(),
-    };
+    let local = settings.local_settings();
+    let ports = Ports { ownership_log, peers, takeover_log, outbound: outside.clone(), local };
     let many = founding.start_shards(ports.clone(), member).await?;
     let admin = Arc::new(RaftAdmin {
         name: settings.cluster.name.clone(),
@@ -155,9 +148,8 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     watching.levels.set_store_level(many.router.journals().center().level);
     wires.served.start_serving(many.peer_server.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_public_key);
-    wires
-        .served_edges
-        .start_serving(many.peer_server.for_edges(), Some(EdgeServices { edge_feed, heartbeats: edges }));
+    let edge_services = EdgeServices { edge_feed, heartbeats: edges };
+    wires.served_edges.start_serving(many.peer_server.for_edges(), Some(edge_services));
     let router = many.router.clone();
     let isolated = many.isolated.clone();
     let links = wires.links.clone();

@@ -248,7 +248,7 @@ impl Board {
         }
     }
 
-    pub fn to_grafana_json(&self) -> Value {
+    pub fn to_grafana_json(self) -> Value {
         let (mut panels, mut id, mut y) = (Vec::new(), 0, 0);
         let mut place = |mut panel: Value, (x, y): (usize, usize), (w, h): (usize, usize)| {
             id += 1;

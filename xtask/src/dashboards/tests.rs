@@ -89,7 +89,7 @@ fn color(panel: &Value, value: Option<f64>) -> &str {
 #[test]
 fn no_stat_panel_is_green_in_a_total_outage() {
     let mut checks = Vec::new();
-    for board in boards::ALL.iter().map(super::panel::Board::to_grafana_json) {
+    for board in boards::ALL.iter().copied().map(super::panel::Board::to_grafana_json) {
         for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {
             let title = panel["title"].as_str().unwrap();
             let target = &panel["targets"][0];

@@ -121,7 +121,7 @@ impl Testbed {
             baseline: None,
         };
         let sampler = Sampler::start();
-        let (rounds, broken) = self.run_rounds(args, &mut scene, &side);
+        let (rounds, abort_error) = self.run_rounds(args, &mut scene, &side);
         let pressure = sampler.stop();
         let verdict = Some(scene.load.finish()?);
         let entries = logs::read(&scene.guard.0)?;
@@ -138,15 +138,8 @@ impl Testbed {
             timeline.explain(&name, round.fault_window, round.new_terms, &history, &pressure)
         };
         let slow_rounds = rounds.iter().filter_map(explain).collect();
-        Ok(Results {
-            slow_rounds,
-            analyses,
-            history,
-            servers: least,
-            verdict,
-            skipped: side.skipped,
-            abort_error: broken,
-        })
+        let skipped = side.skipped;
+        Ok(Results { slow_rounds, analyses, history, servers: least, verdict, skipped, abort_error })
     }
 
     fn adjusted_load(&self, requested: &LoadOptions) -> LoadOptions {

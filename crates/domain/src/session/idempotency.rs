@@ -244,11 +244,7 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
         Act::EndConsult { consult } => ends_consult(*consult, kind),
-        Act::Pull(_) => {
-            matches!(kind, Kind::Assigned { .. } | Kind::InboxChanged(_) | Kind::CompletionCanceled)
-                || matches!(kind, Kind::MessageDeleted(_))
-                || starts_handover(kind)
-        }
+        Act::Pull(_) => starts_pull(kind),
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::ChangeTags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
         // An added device may first replace an older one.
@@ -271,6 +267,12 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
     }
+}
+
+fn starts_pull(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::Assigned { .. } | EventKind::InboxChanged(_) | EventKind::CompletionCanceled)
+        || matches!(kind, EventKind::MessageDeleted(_))
+        || starts_handover(kind)
 }
 
 fn assigns(agent: &AgentId, kind: &EventKind) -> bool {

@@ -20,7 +20,7 @@ impl Channels {
             Err(AccountError::SecretsUnreadable) => return Outcome::retry(UndeliveredReason::BadCredentials),
         };
         if let Some(mailbox) = account.config.mailbox() {
-            return self.send_email(&account, mailbox, &*attempt.center, message).await;
+            return self.send_email(&account, mailbox, &attempt.center, message).await;
         }
         let (delivery, segment, more) = match self.prepare_part(&account, message).await {
             Ok(prepared) => prepared,

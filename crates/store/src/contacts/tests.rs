@@ -111,13 +111,8 @@ fn rows_match_their_golden_lines() {
         writes.into_iter().flat_map(|(name, write)| keys_and_value(name, write)).collect();
     samples.push(("name-partition".into(), keys::term(hasher.name_term("kim", 0)).into()));
     samples.push(("record-list".into(), hasher.record_list("email", "a@example.org").into()));
-    assert_golden(
-        "tests/golden/contacts_v1.hex",
-        &samples,
-        Vec::clone,
-        |bytes| Ok(bytes.to_vec()),
-        |line| line,
-    );
+    let path = "tests/golden/contacts_v1.hex";
+    assert_golden(path, &samples, Vec::clone, |bytes| Ok(bytes.to_vec()), |line| line);
 }
 
 #[test]

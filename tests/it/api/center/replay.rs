@@ -213,11 +213,8 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
         if is_archived {
             ann.request("POST", "/v1/sign-out").send().await;
         } else {
-            ann.request("POST", "/v1/agents/me/state")
-                .json(&json!({"state": "not_ready"}))
-                .send()
-                .await
-                .ok_json();
+            let not_ready = json!({"state": "not_ready"});
+            ann.request("POST", "/v1/agents/me/state").json(&not_ready).send().await.ok_json();
         }
     }
     Customer::create(&node, "chat").await.request("POST", "/close").json(&json!({})).send().await.ok_json();

@@ -288,7 +288,7 @@ impl Shared {
             let at = now();
             for number in (slice..self.desks.len()).step_by(SLICES) {
                 let mut desk = lock(&self.desks[number]);
-                if self.serve_socket(number, &mut *desk, &mut buffer, at).is_err() {
+                if self.serve_socket(number, &mut desk, &mut buffer, at).is_err() {
                     self.reconnects.fetch_add(1, Relaxed);
                     desk.socket = None;
                     desk.lost_at.get_or_insert(at);

@@ -171,7 +171,7 @@ impl RecordScope {
         }
         let given: Vec<_> = params.with_prefix("contact.").collect();
         for (attribute, given) in filters.contact.iter().zip(given) {
-            let linked = linked_sessions(&reader, &*center, given, &self.principal.units).await?;
+            let linked = linked_sessions(&reader, &center, given, &self.principal.units).await?;
             if !linked.is_empty() {
                 filters.linked_matches.insert(attribute.clone(), linked);
             }

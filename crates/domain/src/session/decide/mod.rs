@@ -294,12 +294,7 @@ impl Session {
             let decided = decided.map(next::append_unknown_event);
             return Ok(self.with_consequences(decided?, request, presence, rules, now));
         }
-        let mut builder =
-            DecisionBuilder { unreached_customer: unreached, ..DecisionBuilder::new(self, rules, now) };
-        if matches!(request.act, Act::Transfer { .. }) {
-            // First, so that the wait in the new queue starts now.
-            builder.unpark(&caller.by, UnparkReason::Staff);
-        }
+        let mut builder = self.builder_for(caller, &request.act, unreached, rules, now);
         match &request.act {
             Act::Join { role, nick, agent, audience, invitation_holder: holder } => {
                 builder.join(caller, *role, nick.as_str(), agent.as_ref(), holder.as_ref(), *audience)?;
@@ -362,6 +357,22 @@ impl Session {
             | Act::StartOnChannel(_) => {}
         }
         Ok(builder.finish())
+    }
+
+    fn builder_for<'a>(
+        &'a self,
+        caller: &Caller<'_>,
+        act: &Act,
+        unreached_customer: Option<(PartyId, Seq)>,
+        rules: &'a DecisionContext<'a>,
+        now: Time,
+    ) -> DecisionBuilder<'a> {
+        let mut builder = DecisionBuilder { unreached_customer, ..DecisionBuilder::new(self, rules, now) };
+        if matches!(act, Act::Transfer { .. }) {
+            // First, so that the wait in the new queue starts now.
+            builder.unpark(&caller.by, UnparkReason::Staff);
+        }
+        builder
     }
 
     fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Rejection> {

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use super::TEXT_FIELD;
 use crate::session::Session;
 use crate::session::event::{
-    ActionStep, DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, Proposal, StepState, TargetKind,
+    ActionStep, DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, Proposal, SessionInit, StepState,
+    TargetKind,
 };
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
@@ -29,6 +30,13 @@ fn with_envelope<'a>(
 
 fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
     map.iter_mut().map(|(key, value)| (format!("{prefix}.{key}"), value)).collect()
+}
+
+fn init_fields(init: &mut SessionInit) -> Fields<'_> {
+    values("contact", &mut init.contact_attributes)
+        .into_iter()
+        .chain(values("data", &mut init.data))
+        .collect()
 }
 
 /// Only an email address is typed. Providers supply the addresses of channels and devices.
@@ -71,10 +79,7 @@ impl EventKind {
                 with_envelope([one(TEXT_FIELD, text)], envelope.as_deref_mut())
             }
             Self::MessageEdited(edit) => vec![one(TEXT_FIELD, &mut edit.text)],
-            Self::Created(init) => values("contact", &mut init.contact_attributes)
-                .into_iter()
-                .chain(values("data", &mut init.data))
-                .collect(),
+            Self::Created(init) => init_fields(init),
             Self::UserdataChanged { set, .. } => values("data", set),
             Self::Joined(party) => vec![one("nick", &mut party.nick)],
             Self::Notice(Notice::NickChanged(nick)) => vec![one("nick", nick)],
@@ -85,9 +90,7 @@ impl EventKind {
                 let name = pending.media.name.as_mut().map(|name| one("name", name));
                 with_envelope(name, pending.meta.envelope.as_deref_mut())
             }
-            Self::ConsultRequested(consult) => {
-                consult.note.iter_mut().map(|note| one("note", note)).collect()
-            }
+            Self::ConsultRequested(it) => it.note.iter_mut().map(|note| one("note", note)).collect(),
             Self::DeliveryTargetAdded(added) => email_address_field(&mut added.target).into_iter().collect(),
             Self::Disposition { code } => vec![one("code", code)],
             Self::Step { state: StepState::CustomEntered(entered), .. } => {

@@ -59,11 +59,8 @@ impl EventKind {
             Self::Note { text, .. } => visit(TextField::Note, Text::Multiline(text)),
             Self::MessageEdited(edit) => visit(TextField::Message, Text::Multiline(&mut edit.text)),
             Self::AttachmentPending(pending) => {
-                pending
-                    .media
-                    .name
-                    .iter_mut()
-                    .for_each(|name| visit(TextField::Notice, Text::SingleLine(name)));
+                let name = &mut pending.media.name;
+                name.iter_mut().for_each(|name| visit(TextField::Notice, Text::SingleLine(name)));
             }
             Self::Action(action) => action.step.texts_mut(&mut visit),
             Self::Left { .. }

@@ -87,15 +87,12 @@ impl Act {
                 notice.texts_mut(|text| visit(TextField::Notice, text));
             }
             Self::Typing { preview: Some(text), on: _ } => visit(TextField::Other, Text::TypingPreview(text)),
-            Self::ChangeUserdata { set, remove } => {
-                visit(TextField::Userdata, Text::Userdata(set));
-                visit(TextField::Userdata, Text::RemovedKeys(remove));
-            }
+            Self::ChangeUserdata { set, remove } => userdata_texts_mut(set, remove, &mut visit),
             Self::Conclude { disposition, note }
             | Self::Dismiss { disposition, note, is_spam: _ }
             | Self::Correct(Correction::Complete { disposition, note, outcome: _, reply_after: _ }) => {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::SingleLine(code)));
-                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
+                visit_note(note, &mut visit);
             }
             Self::Note { text }
             | Self::Mention { text, agents: _ }
@@ -106,9 +103,7 @@ impl Act {
             }
             Self::BotTurn { acts, party: _, seq: _, step_result: _ } => turn_texts_mut(acts, &mut visit),
             Self::Consult(Consult { note, target: _, mode: _, is_agent_available: _ })
-            | Self::Park(Park { note, workbin: _, due_at: _, on_due: _ }) => {
-                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
-            }
+            | Self::Park(Park { note, workbin: _, due_at: _, on_due: _ }) => visit_note(note, &mut visit),
             Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
             Self::StartOnChannel(start) => start.texts_mut(&mut visit),
             Self::Correct(Correction::Reopen { start, tags: _ }) => start.texts_mut(&mut visit),
@@ -152,6 +147,19 @@ fn message_texts_mut(
 ) {
     visit(TextField::Message, Text::Multiline(text));
     rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+}
+
+fn userdata_texts_mut(
+    set: &mut BTreeMap<String, String>,
+    remove: &mut Vec<String>,
+    visit: &mut impl FnMut(TextField, Text<'_>),
+) {
+    visit(TextField::Userdata, Text::Userdata(set));
+    visit(TextField::Userdata, Text::RemovedKeys(remove));
+}
+
+fn visit_note(note: &mut Option<String>, visit: &mut impl FnMut(TextField, Text<'_>)) {
+    note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
 }
 
 fn turn_texts_mut(acts: &mut [BotAct], visit: &mut impl FnMut(TextField, Text<'_>)) {

@@ -77,6 +77,8 @@ fn samples() -> Vec<(&'static str, Event)> {
     let queued =
         EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
     let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::TimedOut };
+    let userdata =
+        EventKind::UserdataChanged { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] };
     let whats = vec![
         ("created", EventKind::Created(init)),
         ("joined", EventKind::Joined(party)),
@@ -89,13 +91,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("notice-file", EventKind::Notice(file)),
         ("notice-nick", EventKind::Notice(Notice::NickChanged("Annie".into()))),
         ("notice-read", EventKind::Notice(Notice::Read(Seq(12)))),
-        (
-            "data",
-            EventKind::UserdataChanged {
-                set: map("staff.vip", "yes"),
-                removed: vec!["customer.topic".into()],
-            },
-        ),
+        ("data", userdata),
         ("step-begun", EventKind::Step { step: "queue".into(), state: StepState::BuiltInEntered }),
         ("step-done", EventKind::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
         ("queued", queued),

@@ -267,11 +267,6 @@ impl Arrival<'_> {
             ..self.event(email, content)
         };
         let event = self.with_thread_facts(event, email, origin);
-        let review = email.body.as_ref().err().map(|why| match why {
-            Unreadable::TooLarge => ReviewReason::TooLarge,
-            Unreadable::TooComplex => ReviewReason::TooComplex,
-            Unreadable::Malformed => ReviewReason::Malformed,
-        });
         let new_text = email.body.as_ref().map(Body::new_text).unwrap_or_default();
         let first_line = new_text.lines().next();
         let test_phrase =
@@ -283,7 +278,7 @@ impl Arrival<'_> {
             review_if_unmatched: None,
             relay_addresses: relays.iter().map(|it| self.thread_of_relay(email, it)).collect(),
             verified_thread: self.verified_thread(email, origin),
-            review,
+            review: unreadable_reason(email),
             test_phrase: test_phrase.map(str::to_owned),
             answered_copy: self.answered_copy(email, origin),
             cc_bounce: None,
@@ -421,4 +416,12 @@ fn envelope_of(email: &Email, origin: &Origin<'_>) -> Envelope {
         None => {}
     }
     envelope
+}
+
+fn unreadable_reason(email: &Email) -> Option<ReviewReason> {
+    email.body.as_ref().err().map(|why| match why {
+        Unreadable::TooLarge => ReviewReason::TooLarge,
+        Unreadable::TooComplex => ReviewReason::TooComplex,
+        Unreadable::Malformed => ReviewReason::Malformed,
+    })
 }

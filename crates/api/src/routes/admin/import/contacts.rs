@@ -206,7 +206,7 @@ pub(super) async fn preview(
     let mut found = stream::iter(contacts).map(look_up).buffered(CONCURRENT_ROWS);
     let mut matched = BTreeMap::new();
     while let Some((index, row, holders)) = found.try_next().await.map_err(unavailable)? {
-        match match_contact(&mut plan.rows[index], row, &holders, &*center, is_unit_chosen)
+        match match_contact(&mut plan.rows[index], row, &holders, &center, is_unit_chosen)
             .map(|id| id.map(|id| *matched.entry(id).or_insert(index)))
         {
             Ok(Some(earlier)) if earlier != index => reject_pair(&mut plan.rows, None, [earlier, index]),
