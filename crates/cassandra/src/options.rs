@@ -72,8 +72,8 @@ impl Options {
             partition_writes_max: limits::CASSANDRA_PARTITION_WRITES_MAX,
             total_writes_max: limits::CASSANDRA_CONCURRENT_WRITES,
             write_pace: Duration::ZERO,
-            request_timeout: Duration::from_millis(limits::CASSANDRA_REQUEST_MS),
-            speculate_after: Duration::from_millis(limits::CASSANDRA_SPECULATE_MS),
+            request_timeout: Duration::from_millis(limits::CASSANDRA_REQUEST_TIMEOUT_MS),
+            speculate_after: Duration::from_millis(limits::CASSANDRA_SPECULATE_MIN_MS),
             compress: false,
         }
     }

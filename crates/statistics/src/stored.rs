@@ -27,7 +27,7 @@ pub struct StoredSummary {
     pub state: ChangeState,
     pub definition_version: u32,
     /// The configuration version that supplied what the journal's own version lacks.
-    pub config_version: u64,
+    pub fallback_config_version: u64,
     /// The time up to which an agent's open day is counted; 0 for a conversation.
     pub counted_until: Time,
     pub stamp: i64,
@@ -55,7 +55,7 @@ impl StoredSummary {
         for number in [
             self.seq.0,
             definition,
-            self.config_version,
+            self.fallback_config_version,
             self.counted_until.0,
             self.stamp.cast_unsigned(),
             count,
@@ -89,7 +89,7 @@ impl StoredSummary {
             seq,
             state,
             definition_version: definition,
-            config_version: config,
+            fallback_config_version: config,
             counted_until: until,
             stamp,
             interval_hashes: hashes,

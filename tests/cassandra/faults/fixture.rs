@@ -15,7 +15,7 @@ use crate::proxy::{Action, Fault, Hits, Matcher, Proxy, start_proxies};
 use crate::{contact_points, keyspace};
 
 /// The store's request timeout, plus a margin for a busy machine.
-const RESPONSE_TIMEOUT: Duration = Duration::from_millis(limits::CASSANDRA_REQUEST_MS + 1_500);
+const RESPONSE_TIMEOUT: Duration = Duration::from_millis(limits::CASSANDRA_REQUEST_TIMEOUT_MS + 1_500);
 
 /// Errors that any kind of request can receive.
 const GENERIC_FAULTS: [Fault; 4] =

@@ -5,20 +5,20 @@
 pub const CASSANDRA_CONNECTIONS_PER_NODE: usize = 1;
 /// Request timeout in milliseconds. A read that times out has failed. A write that times out has an unknown
 /// outcome.
-pub const CASSANDRA_REQUEST_MS: u64 = 2_000;
+pub const CASSANDRA_REQUEST_TIMEOUT_MS: u64 = 2_000;
 /// Timeout of a schema change, in milliseconds.
-pub const CASSANDRA_SCHEMA_CHANGE_MS: u64 = 60_000;
+pub const CASSANDRA_SCHEMA_CHANGE_TIMEOUT_MS: u64 = 60_000;
 /// TCP connect timeout, in milliseconds.
-pub const CASSANDRA_CONNECT_MS: u64 = 2_000;
+pub const CASSANDRA_CONNECT_TIMEOUT_MS: u64 = 2_000;
 /// Idle milliseconds after which a connection gets a keepalive request, and also the timeout of that request.
 pub const CASSANDRA_KEEPALIVE_MS: u64 = 1_010;
 /// Minimum delay in milliseconds before a slow request is also sent to a second server (speculative
 /// execution).
-pub const CASSANDRA_SPECULATE_MS: u64 = 60;
+pub const CASSANDRA_SPECULATE_MIN_MS: u64 = 60;
 /// The delay before speculative execution, as a multiple of the median latency. Under full load the p99 is
 /// ten times the median, and each speculative request repeats the work of three replicas. A factor of 8
 /// proved too low: the extra load of speculative requests caused even more speculation.
-pub const CASSANDRA_SPECULATE_MEDIANS: u32 = 16;
+pub const CASSANDRA_SPECULATE_LATENCY_FACTOR: u32 = 16;
 /// Maximum delay before speculative execution, in milliseconds.
 pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
 /// Statements that a new driver session prepares concurrently.

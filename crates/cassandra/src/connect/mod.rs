@@ -68,7 +68,7 @@ const MAINTENANCE_KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 /// If the options are invalid, or no server responds.
 pub async fn maintenance_session(options: &Options) -> Result<Session, ConnectError> {
     let options = Options {
-        request_timeout: Duration::from_millis(limits::CASSANDRA_SCHEMA_CHANGE_MS),
+        request_timeout: Duration::from_millis(limits::CASSANDRA_SCHEMA_CHANGE_TIMEOUT_MS),
         connections_per_node: 1,
         ..options.clone()
     };
@@ -112,7 +112,7 @@ fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilde
         .known_nodes(&options.contact_points)
         .pool_size(PoolSize::PerHost(connections))
         .disallow_shard_aware_port(true)
-        .connection_timeout(Duration::from_millis(limits::CASSANDRA_CONNECT_MS))
+        .connection_timeout(Duration::from_millis(limits::CASSANDRA_CONNECT_TIMEOUT_MS))
         .keepalive_interval(Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS))
         .compression(options.compress.then_some(Compression::Lz4))
         .keyspaces_to_fetch([&options.keyspace])

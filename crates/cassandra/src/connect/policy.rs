@@ -111,7 +111,7 @@ impl SpeculativeExecutionPolicy for Speculation {
     }
 
     fn retry_interval(&self, _: &Context) -> Duration {
-        let medians = self.stats.median().saturating_mul(limits::CASSANDRA_SPECULATE_MEDIANS);
+        let medians = self.stats.median().saturating_mul(limits::CASSANDRA_SPECULATE_LATENCY_FACTOR);
         medians.clamp(self.after, self.after.max(Duration::from_millis(limits::CASSANDRA_SPECULATE_MAX_MS)))
     }
 }

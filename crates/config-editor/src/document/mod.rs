@@ -168,11 +168,17 @@ impl Document {
 
     /// Changes the steps of a text that has only this flow. A removed step takes its own comments along, but not
     /// those that blank lines set apart from it.
-    pub fn assign_steps(&mut self, path: &[String], old: &[Value], new: &[Value], pairs: Vec<Option<usize>>) {
+    pub fn assign_steps(
+        &mut self,
+        path: &[String],
+        old: &[Value],
+        new: &[Value],
+        old_indices: Vec<Option<usize>>,
+    ) {
         let mut orphaned = String::new();
         for (index, id) in self.blocks_by_path.get(path).into_iter().flatten().enumerate() {
             let gap = &mut self.blocks[*id].gap_above;
-            if pairs.contains(&Some(index)) {
+            if old_indices.contains(&Some(index)) {
                 // The first step has no blank line above it, and may be moved.
                 let blank = if index == 0 && gap.is_empty() { "\n" } else { "" };
                 gap.insert_str(0, &(std::mem::take(&mut orphaned) + blank));
@@ -181,15 +187,21 @@ impl Document {
             }
         }
         self.trailing_comments.insert_str(0, &orphaned);
-        self.assign_paired(path, old, new, pairs);
+        self.assign_paired(path, old, new, old_indices);
         if let Some(&first) = self.blocks_below(path).first() {
             let gap = std::mem::take(&mut self.blocks[first].gap_above);
             self.blocks[first].header.insert_str(0, gap.trim_start());
         }
     }
 
-    /// `pairs` has, for each new table, the index of the old one that it continues.
-    fn assign_paired(&mut self, path: &[String], old: &[Value], new: &[Value], pairs: Vec<Option<usize>>) {
+    /// `old_indices` has, for each new table, the index of the old one that it continues.
+    fn assign_paired(
+        &mut self,
+        path: &[String],
+        old: &[Value],
+        new: &[Value],
+        old_indices: Vec<Option<usize>>,
+    ) {
         let mut items: Vec<Vec<Block>> = Vec::new();
         for block in self.take_blocks(path) {
             match items.last_mut() {
@@ -200,7 +212,7 @@ impl Document {
         let first = items.first().and_then(|item| item.first());
         let position = first.map_or_else(|| self.section_end(path), |block| block.rank.0);
         let empty = Value::Object(Map::new());
-        for (index, value) in pairs.into_iter().zip(new) {
+        for (index, value) in old_indices.into_iter().zip(new) {
             let kept = index.and_then(|index| Some((std::mem::take(items.get_mut(index)?), &old[index])));
             let (blocks, old) = kept.unwrap_or_else(|| (vec![header(path, true)], &empty));
             let mut item = Self { additions: self.additions, ..Self::of(blocks) };

@@ -14,12 +14,12 @@ pub(super) fn array_items(array: &Value) -> impl Iterator<Item = &Value> {
 pub(super) fn message_with_buttons(
     lines: &[&Value],
     buttons: &Value,
-    title: &str,
-    value: &str,
+    title_key: &str,
+    value_key: &str,
 ) -> Option<BotAct> {
     let button = |button: &Value| {
-        let title = button[title].as_str()?;
-        Some((button[value].as_str().unwrap_or(title).to_owned(), title.to_owned()))
+        let title = button[title_key].as_str()?;
+        Some((button[value_key].as_str().unwrap_or(title).to_owned(), title.to_owned()))
     };
     let buttons: Vec<_> = array_items(buttons).filter_map(button).collect();
     let lines = lines.iter().filter_map(|line| line.as_str());

@@ -12,7 +12,7 @@ use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
-const URL: usize = 2_048;
+const URL_LENGTH_MAX: usize = 2_048;
 const FILE_BYTES: usize = 25 << 20;
 const WEBHOOK_FIELDS: [&str; 11] = [
     "messages",
@@ -259,7 +259,8 @@ fn attachment(world: &mut World, request: &Request, submission: &mut Submission)
     } else if let Ok(upload) = request.upload("filedata") {
         world.store_file(&upload.name, &upload.mime, upload.data.clone())
     } else {
-        submission.linked_file = Some((required_text(payload, "/url", URL)?.to_owned(), String::new()));
+        submission.linked_file =
+            Some((required_text(payload, "/url", URL_LENGTH_MAX)?.to_owned(), String::new()));
         return Ok(());
     };
     require(file.data.len() <= FILE_BYTES, "the attachment exceeds 25 MB")?;
@@ -287,7 +288,7 @@ fn buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
             message.add_line(&format!(
                 "{}: {}",
                 required_text(button, "/title", 20)?,
-                required_text(button, "/url", URL)?
+                required_text(button, "/url", URL_LENGTH_MAX)?
             ));
         } else {
             require(button["type"] == "postback", "a button's type must be postback or web_url")?;

@@ -179,7 +179,7 @@ impl<'a> Simulation<'a> {
             encode_event(&event, &mut body);
             chat.record.push(event.seq, body);
         }
-        decision.agent_reply
+        decision.reservation_reply
     }
 
     fn rules<'c>(&self, service: &'c Service, masks: &'c Masks) -> DecisionContext<'c>

@@ -308,10 +308,11 @@ impl Checker {
 
     /// The configuration with which a summary was made. Only the active one has the users of single sign-on.
     async fn center_of(&self, stored: &StoredSummary, events: &Events) -> Result<Arc<Center>, SourceError> {
-        let center = self.source.center_version(stored.config_version).await?.filter(|center| match events {
-            Events::AgentDay(agent, _) => center.agents.contains_key(agent),
-            Events::Conversation(..) => true,
-        });
+        let center =
+            self.source.center_version(stored.fallback_config_version).await?.filter(|center| match events {
+                Events::AgentDay(agent, _) => center.agents.contains_key(agent),
+                Events::Conversation(..) => true,
+            });
         Ok(center.unwrap_or_else(|| self.source.center()))
     }
 }

@@ -232,7 +232,7 @@ impl Deriver {
                 seq,
                 state,
                 definition_version: definition,
-                config_version: config,
+                fallback_config_version: config,
                 counted_until: until,
                 stamp: 0,
                 interval_hashes: hashes,

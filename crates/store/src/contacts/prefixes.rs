@@ -20,7 +20,7 @@ use crate::rows::{Mutation, ReadError, Slice, Table};
 /// How many characters after the shortest prefix contribute a byte to the path.
 const PATH_BYTES: usize = 12;
 const ROWS_PER_PARTITION_MAX: usize = 200;
-const PROGRESS: Bytes = Bytes::from_static(b"w");
+const BACKFILL_PROGRESS_PARTITION: Bytes = Bytes::from_static(b"w");
 
 /// The progress of the backfill, which adds prefix rows for profiles stored below level 4.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -44,7 +44,7 @@ impl PrefixBackfill {
     /// The write that stores the progress, with `stamp` as its timestamp.
     #[must_use]
     pub fn put(&self) -> Mutation {
-        put(PROGRESS, Bytes::new(), encode(self), self.stamp)
+        put(BACKFILL_PROGRESS_PARTITION, Bytes::new(), encode(self), self.stamp)
     }
 }
 
@@ -72,7 +72,7 @@ impl PrefixRow {
 }
 
 struct PrefixLocation {
-    head: u128,
+    shortest_prefix_hash: u128,
     head_chars: usize,
     /// No byte is 0 or 255.
     path: Vec<u8>,
@@ -87,13 +87,13 @@ impl PrefixLocation {
         let head_chars = kind.prefix_chars_min(text).min(text.chars().count());
         let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
         let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
-        let head = hashes.next().expect("the shortest prefix is never longer than the text");
+        let shortest_prefix_hash = hashes.next().expect("the shortest prefix is never longer than the text");
         let path = hashes.take(PATH_BYTES).map(|hash| hash.to_be_bytes()[0].clamp(1, 254)).collect();
-        Self { head, head_chars, path }
+        Self { shortest_prefix_hash, head_chars, path }
     }
 
     fn partition(&self, part: u8) -> Bytes {
-        partition(b'x', &(self.head ^ u128::from(part)).to_be_bytes())
+        partition(b'x', &(self.shortest_prefix_hash ^ u128::from(part)).to_be_bytes())
     }
 
     /// The mask bit for a word that ends after `chars` characters. All words that end beyond the path share
@@ -128,7 +128,7 @@ pub(super) struct Candidates {
 impl ContactReader {
     /// Reads the progress of the prefix backfill.
     pub async fn prefix_progress(&self) -> Result<PrefixBackfill, ReadError> {
-        Ok(self.single(PROGRESS).await?.unwrap_or_default())
+        Ok(self.single(BACKFILL_PROGRESS_PARTITION).await?.unwrap_or_default())
     }
 
     pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Candidates, ReadError> {

@@ -105,7 +105,7 @@ fn classify(c: char, previous: Class) -> (char, Class) {
     if let Some(digit) = to_ascii_digit(c) {
         return (digit, Class::Digit);
     }
-    let class = match (is_letter(c), is_mark(c)) {
+    let class = match (is_letter_or_numeral(c), is_mark(c)) {
         (false, false) => Class::Separator,
         _ if is_unspaced(c) => Class::Unspaced,
         (true, _) => Class::Letter,
@@ -126,7 +126,7 @@ fn classify(c: char, previous: Class) -> (char, Class) {
 }
 
 fn keeps_marks(base: char) -> bool {
-    is_letter(base)
+    is_letter_or_numeral(base)
         && ![Script::Latin, Script::Greek, Script::Arabic, Script::Hebrew].contains(&SCRIPTS.get(base))
 }
 
@@ -146,8 +146,8 @@ fn is_unspaced(c: char) -> bool {
     matches!(c, 'ー' | '〆') || UNSPACED.contains(&SCRIPTS.get(c))
 }
 
-/// Includes numerals that are not decimal digits.
-fn is_letter(c: char) -> bool {
+/// Decimal digits do not count as numerals.
+fn is_letter_or_numeral(c: char) -> bool {
     let category = CATEGORIES.get(c);
     GeneralCategoryGroup::Letter.contains(category)
         || matches!(category, GeneralCategory::LetterNumber | GeneralCategory::OtherNumber)

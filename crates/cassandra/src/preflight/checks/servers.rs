@@ -11,7 +11,7 @@ const TESTED_VERSIONS: [&str; 2] = ["4.1", "5.0"];
 
 const CLOCK_SKEW_WARN_MS: u64 = 2_000;
 
-const MUTATION_KIB: u64 = 2_048;
+const MUTATION_KIB_MIN: u64 = 2_048;
 
 /// Each threshold's name, minimum value and unit. The minimums allow for the tombstones that one read may
 /// scan, and for the largest single-partition and multi-partition batches plus headroom.
@@ -88,10 +88,10 @@ fn group_servers<T: Ord>(
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Durability {
     Synced,
-    /// In the page cache: survives a process crash, but not a power failure.
-    Cached,
-    /// In process memory: a crash loses the writes of the last sync period.
-    Buffered,
+    /// Survives a process crash, but not a power failure.
+    InPageCache,
+    /// A crash loses the writes of the last sync period.
+    InProcessMemory,
 }
 
 fn durability(info: &ServerInfo) -> Option<Durability> {
@@ -112,8 +112,8 @@ fn durability(info: &ServerInfo) -> Option<Durability> {
     let direct = matches!(setting("commitlog_disk_access_mode"), Some("direct" | "auto"));
     match setting("commitlog_sync")? {
         "batch" | "group" => Some(Durability::Synced),
-        _ if compressed || encrypted || direct => Some(Durability::Buffered),
-        _ => Some(Durability::Cached),
+        _ if compressed || encrypted || direct => Some(Durability::InProcessMemory),
+        _ => Some(Durability::InPageCache),
     }
 }
 
@@ -122,13 +122,13 @@ pub(in crate::preflight) fn commitlog(facts: &Facts) -> Finding {
                         remove commitlog_sync_period, and restart the servers one at a time";
     let code = "commitlog";
     let found = group_servers(facts, durability);
-    let risk = if let Some(servers) = found.get(&Some(Durability::Buffered)) {
+    let risk = if let Some(servers) = found.get(&Some(Durability::InProcessMemory)) {
         format!(
             "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) \
              on {}: a killed process loses what it acknowledged in the last period; {SYNC}",
             join_truncated(servers)
         )
-    } else if let Some(servers) = found.get(&Some(Durability::Cached)) {
+    } else if let Some(servers) = found.get(&Some(Durability::InPageCache)) {
         format!(
             "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
              power failure; {SYNC}",
@@ -151,7 +151,7 @@ pub(in crate::preflight) fn commitlog(facts: &Facts) -> Finding {
 }
 
 /// Parses a number with an optional size unit; sizes are converted to KiB.
-fn parse_kib(text: &str) -> Option<u64> {
+fn parse_threshold(text: &str) -> Option<u64> {
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().ok()?;
@@ -167,11 +167,11 @@ fn parse_kib(text: &str) -> Option<u64> {
 /// Checks the servers' size thresholds. The contact center's configuration is written as one mutation, so
 /// `max_mutation_size` must exceed its size by 25%.
 pub fn thresholds(facts: &Facts, configuration_bytes: usize) -> Finding {
-    let mutation_kib = MUTATION_KIB.max(configuration_bytes as u64 * 5 / 4 / 1_024);
+    let mutation_kib = MUTATION_KIB_MIN.max(configuration_bytes as u64 * 5 / 4 / 1_024);
     let mut low = Vec::new();
     for (server, info) in facts.responding_servers() {
         for (name, minimum, unit) in threshold_minimums(mutation_kib) {
-            let found = info.settings.get(name).and_then(|value| parse_kib(value));
+            let found = info.settings.get(name).and_then(|value| parse_threshold(value));
             if let Some(found) = found.filter(|found| *found < minimum) {
                 low.push(format!(
                     "{name} = {found}{unit} on {}, must be at least {minimum}{unit}",

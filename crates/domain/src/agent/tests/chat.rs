@@ -38,7 +38,7 @@ impl Chat {
             self.session.apply(&event);
             self.follow(&event);
         }
-        decision.agent_reply
+        decision.reservation_reply
     }
 
     fn follow(&mut self, event: &Event) {

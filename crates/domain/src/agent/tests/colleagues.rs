@@ -160,7 +160,7 @@ impl World {
             Message::ToSession(agent, message) => {
                 let reservation = message.reservation().unwrap();
                 let input = Input::Agent(message);
-                let answer = self.preview(&input).unwrap().agent_reply.unwrap();
+                let answer = self.preview(&input).unwrap().reservation_reply.unwrap();
                 self.session.input(&input);
                 self.net.push(Message::ToAgent(agent, AgentInput::SessionReply { reservation, answer }));
             }

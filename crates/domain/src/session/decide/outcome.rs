@@ -154,7 +154,7 @@ pub struct Decision {
     pub drafts: Vec<Draft>,
     pub ephemeral: Vec<TypingSignal>,
     /// The reply to an agent's journal, sent once all events up to here are published.
-    pub agent_reply: Option<ReservationReply>,
+    pub reservation_reply: Option<ReservationReply>,
     pub receipt: ReceiptDetail,
     pub masked_count: u32,
     pub template_failures: Vec<TemplateFailure>,

@@ -195,7 +195,7 @@ fn a_page() -> EventPage {
     EventPage { events, next: Seq(5), has_more: true, phase: Phase::Offline, parties: Vec::new() }
 }
 
-fn a_page_with_voices() -> EventPage {
+fn a_page_with_parties() -> EventPage {
     let ann = PartyInfo {
         party: PartyId(4),
         role: Role::Agent,
@@ -274,7 +274,7 @@ fn a_wait_report() -> holdfast_routing::WaitReport {
     }
 }
 
-fn a_board() -> BTreeMap<String, QueueStatus> {
+fn queue_statuses() -> BTreeMap<String, QueueStatus> {
     BTreeMap::from([
         ("shop".into(), QueueStatus { waiting: 3, is_staffed: true, ..QueueStatus::default() }),
         ("support".into(), QueueStatus::default()),
@@ -349,7 +349,7 @@ pub(super) fn samples() -> Vec<(String, PeerResponse)> {
         ("position-wait", Response::Position(Some(17), Some(90))),
         ("wait-report", Response::WaitReport(Some(Box::new(a_wait_report())))),
         ("position-none", Response::Position(None, None)),
-        ("queues", Response::Queues(a_board())),
+        ("queues", Response::Queues(queue_statuses())),
         ("yes", Response::Done),
         ("health", Response::Health(crate::health::HealthReport { store_ms: 300, ..Default::default() })),
         ("imported", Response::Imported(crate::background::import::RecordImported::Exists)),
@@ -359,7 +359,7 @@ pub(super) fn samples() -> Vec<(String, PeerResponse)> {
         ("overview", Response::Overview(an_overview().into())),
         ("overview-bare", Response::Overview(Box::default())),
         ("summary-data", Response::Summary(Summary { data, ..a_summary() }.into())),
-        ("page-voices", Response::Page(a_page_with_voices())),
+        ("page-voices", Response::Page(a_page_with_parties())),
         ("receipt-masked", Response::Receipt(Receipt { masked_count: 2, ..a_receipt() })),
         ("summary-address", Response::Summary(Summary { address_hash: Some(7), ..a_summary() }.into())),
         ("summary-asks", Response::Summary(Summary { awaits_answer: true, ..a_summary() }.into())),

@@ -440,7 +440,7 @@ impl Worker {
         }
         if let Ok(decision) = self.decide(journal, &Input::Agent(message), now) {
             self.append_session(journal, decision.drafts, now);
-            if let (Some((reservation, _)), Some(agent_reply)) = (denial, decision.agent_reply) {
+            if let (Some((reservation, _)), Some(agent_reply)) = (denial, decision.reservation_reply) {
                 self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, agent_reply));
             }
         }

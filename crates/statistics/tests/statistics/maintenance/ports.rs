@@ -176,7 +176,10 @@ async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() 
     let summary = async || read_summary(&*store, &JournalId::Agent(ann(), 1)).await.unwrap();
     clock.wait_until("the backfill", async || summary().await.is_some()).await;
     let stored = summary().await.unwrap();
-    assert_eq!((stored.summary.unit(), stored.config_version, stored.interval_hashes.len()), ("demo", 1, 1));
+    assert_eq!(
+        (stored.summary.unit(), stored.fallback_config_version, stored.interval_hashes.len()),
+        ("demo", 1, 1)
+    );
 }
 
 /// Panics in its first run, uses up the timestamps in its second, and then waits.

@@ -42,7 +42,7 @@ impl Session {
             }
         };
         let decision = if builder.drafts.is_empty() { Decision::default() } else { builder.finish() };
-        Decision { agent_reply: Some(reply), ..decision }
+        Decision { reservation_reply: Some(reply), ..decision }
     }
 
     /// Whether the reservation is offered or in use here.

@@ -256,7 +256,7 @@ impl Harness {
                 shown.party.0, shown.audience, shown.is_typing, shown.preview
             ));
         }
-        if let Some(reply) = decision.agent_reply {
+        if let Some(reply) = decision.reservation_reply {
             self.log(&format!("told {reply:?}"));
         }
     }
