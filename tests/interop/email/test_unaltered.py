@@ -277,6 +277,10 @@ class Restore(unittest.TestCase):
             deliver(compose(sender, text), mailbox="restored")
             return own.session(sender)
 
+        def redact(session, text):
+            (message,) = [it for it in own.events(session, type="message") if text in it["text"]]
+            own.act(session, f"messages/{message['seq']}/redact", ranges=[{"start": 4, "end": len(text)}])
+
         def store(*arguments):
             command = [BINARY, "store", *arguments]
             subprocess.run(command, cwd=own.directory, env=own.env, check=True, capture_output=True)
@@ -295,6 +299,13 @@ class Restore(unittest.TestCase):
             scan = own.session("scan")
             (file,) = own.wait(scan, kind="file")
             own.call(f"/v1/sessions/{scan}/files/{file['seq']}", method="DELETE")
+            body = {"service": "team", "text": "Hello", "contact": {"email": "chat@customer.test"}}
+            chat = own.call("/v1/sessions", body, None, "public")["session"]
+            own.wait(chat, type="inbox_changed")
+            own.act(chat, "messages", text="Your PIN?")
+            resume = until("the email", lambda: customers.emails("chat"), 20)[0]
+            deliver(compose("chat", "PIN wombat17", parent=resume), mailbox="restored")
+            redact(chat, "PIN wombat17")
             target = {"session": receive("erased", "Forget me"), "reference": "R", "confirmed_count": 1}
             erasure = f"/v1/admin/erasures/{own.call('/v1/admin/erasures', target)['id']}"
             until("the erasure", lambda: own.call(erasure)["status"] == "complete")
@@ -304,10 +315,12 @@ class Restore(unittest.TestCase):
             store("restore", "--data", "data")
             own.start()
             until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
-            until("the emails", lambda: len(list(own.records())) >= 4 and not servers.count("restored"), 20)
+            until("the emails", lambda: len(list(own.records())) >= 5 and not servers.count("restored"), 20)
             others = [it["session"] for it in own.records() if it["session"] != scan]
             texts = sorted(text for session in others for text in own.texts(session))
-            self.assertEqual(texts, ["In the backup", "Not in the backup", "Password ********"])
+            self.assertEqual(
+                texts, ["In the backup", "Not in the backup", "PIN ********", "Password ********"]
+            )
             (message,) = own.events(scan, type="message", email=True)
             self.assertIn("[File with erased or redacted content removed]", message["text"])
             self.assertEqual(own.events(scan, kind="file"), [])

@@ -354,7 +354,13 @@ pub async fn replay_suppression(router: &dyn StaffRouter, decision: &Decision) -
     };
     let keys: Vec<_> = fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
     let (prints, all) = (Fingerprints::new(router), Fingerprint::read_all(&keys));
-    prints.store_redacted(*thread, *session, &all).await.map_err(|_| Code::Unknown.into())
+    prints.store_redacted(*thread, *session, &all).await.map_err(|_| Code::Unknown)?;
+    // A reply token names only the conversation, whose thread is unknown without its head.
+    let (head, _) = router.contacts().stored_head_and_link(*session).await.map_err(unavailable)?;
+    if head.is_none() && session != thread {
+        prints.store_redacted(*session, *session, &all).await.map_err(|_| Code::Unknown)?;
+    }
+    Ok(())
 }
 
 const HEAD_POLL_DELAYS_MS: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];

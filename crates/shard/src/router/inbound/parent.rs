@@ -127,7 +127,10 @@ impl Inbox {
                         message.event.remove_quote();
                     }
                 }
-                Err(_) => {}
+                // A restored backup may lack it, while the decision log has what was removed from it.
+                Err(_) => {
+                    quoted.threads.insert(session);
+                }
             }
         }
         Ok((parents, quoted))
