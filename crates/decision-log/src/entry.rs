@@ -40,6 +40,7 @@ pub enum Decision {
         #[store(17, level = 7)] thread: Option<SessionId>,
         /// As [`Redaction::fingerprints`], for the content of a received file.
         #[store(18, level = 7)] fingerprints: Bytes,
+        #[store(19, level = 7)] merged: Vec<MergedThread>,
     },
     #[store(7)]
     ContactChanged {
@@ -120,6 +121,18 @@ pub struct Redaction {
     /// Keyed hashes of the texts. An email that the backup lacks is read again, and must not restore them.
     #[store(7, default, level = 7)]
     pub fingerprints: bytes::Bytes,
+    #[store(8, level = 7)]
+    pub merged: Vec<MergedThread>,
+}
+
+/// A thread that is merged with a decision's own. A restore may undo the merge, so that email goes there again.
+#[derive(Clone, Copy, PartialEq, Eq, Row)]
+pub struct MergedThread {
+    #[store(1)]
+    pub thread: SessionId,
+    /// Its latest conversation, with which the fingerprints expire.
+    #[store(2)]
+    pub session: SessionId,
 }
 
 impl LoggedTable {

@@ -288,6 +288,9 @@ class Restore(unittest.TestCase):
         with Node(servers, TABLES + channel(servers, "restored", service="team")) as own:
             data, backup = own.directory / "data", own.directory / "backup"
             receive("before", "In the backup")
+            source, kept = receive("merged", "Lid"), receive("kept", "Pot")
+            own.act(source, "messages", text="Which lid?")
+            question = customers.wait("merged")
             own.stop()
             shutil.copytree(data, backup)
             own.start()
@@ -306,6 +309,11 @@ class Restore(unittest.TestCase):
             resume = until("the email", lambda: customers.emails("chat"), 20)[0]
             deliver(compose("chat", "PIN wombat17", parent=resume), mailbox="restored")
             redact(chat, "PIN wombat17")
+            after = own.call(f"/v1/sessions/{source}")["seq"]
+            confirmed = ["merged@customer.test", "kept@customer.test"]
+            own.act(source, "merge", into=kept, after=after, confirmed_addresses=confirmed)
+            deliver(compose("merged", "Key numbat23", parent=question), mailbox="restored")
+            redact(kept, "Key numbat23")
             target = {"session": receive("erased", "Forget me"), "reference": "R", "confirmed_count": 1}
             erasure = f"/v1/admin/erasures/{own.call('/v1/admin/erasures', target)['id']}"
             until("the erasure", lambda: own.call(erasure)["status"] == "complete")
@@ -315,8 +323,9 @@ class Restore(unittest.TestCase):
             store("restore", "--data", "data")
             own.start()
             until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
-            until("the emails", lambda: len(list(own.records())) >= 5 and not servers.count("restored"), 20)
-            others = [it["session"] for it in own.records() if it["session"] != scan]
+            until("the emails", lambda: len(list(own.records())) >= 7 and not servers.count("restored"), 20)
+            self.assertEqual(own.texts(source), ["Lid", "Key ********"])
+            others = {it["session"] for it in own.records()} - {scan, source, kept}
             texts = sorted(text for session in others for text in own.texts(session))
             self.assertEqual(
                 texts, ["In the backup", "Not in the backup", "PIN ********", "Password ********"]

@@ -44,6 +44,7 @@ fn the_status_row_and_decisions_keep_their_format() {
         ranges,
         thread: None,
         fingerprints: Default::default(),
+        merged: Vec::new(),
     };
     for (name, decision) in [
         ("started", Decision::Started { node: "n".into() }),
@@ -77,7 +78,14 @@ fn removals_and_contact_changes_keep_their_format() {
         ("closed-by-block", Decision::ClosedByBlock { session }),
         (
             "file-removed",
-            Decision::FileRemoved { session, seq: Seq(2), key, thread: None, fingerprints: Bytes::new() },
+            Decision::FileRemoved {
+                session,
+                seq: Seq(2),
+                key,
+                thread: None,
+                fingerprints: Bytes::new(),
+                merged: Vec::new(),
+            },
         ),
         (
             "removed",

@@ -1,6 +1,6 @@
 //! Permits for one conversation. Routes under `/v1/sessions` and `/v1/records`, and the socket, share one rule.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use holdfast_audit::Outcome;
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
-use holdfast_decision_log::{Decision, Redaction};
+use holdfast_decision_log::{Decision, MergedThread, Redaction};
 use holdfast_domain::contact::{self, Contact, ContactRequest};
 use holdfast_domain::session::event::{Actor, EventKind, MessageRedacted};
 use holdfast_domain::session::{Head, RecordState, Rejection};
@@ -347,18 +347,23 @@ pub struct RedactPermit {
 
 /// Stores a decision's fingerprints of removed content, even if a restored backup lacks the conversation.
 pub async fn replay_suppression(router: &dyn StaffRouter, decision: &Decision) -> Result<(), Problem> {
-    let (Decision::Redacted { redaction: Redaction { session, thread: Some(thread), fingerprints, .. } }
-    | Decision::FileRemoved { session, thread: Some(thread), fingerprints, .. }) = decision
+    let (Decision::Redacted {
+        redaction: Redaction { session, thread: Some(thread), fingerprints, merged, .. },
+    }
+    | Decision::FileRemoved { session, thread: Some(thread), fingerprints, merged, .. }) = decision
     else {
         return Ok(());
     };
     let keys: Vec<_> = fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
     let (prints, all) = (Fingerprints::new(router), Fingerprint::read_all(&keys));
-    prints.store_redacted(*thread, *session, &all).await.map_err(|_| Code::Unknown)?;
-    // A reply token names only the conversation, whose thread is unknown without its head.
-    let (head, _) = router.contacts().stored_head_and_link(*session).await.map_err(unavailable)?;
-    if head.is_none() && session != thread {
-        prints.store_redacted(*session, *session, &all).await.map_err(|_| Code::Unknown)?;
+    let own = MergedThread { thread: *thread, session: *session };
+    for MergedThread { thread, session } in [&[own][..], &merged[..]].concat() {
+        prints.store_redacted(thread, session, &all).await.map_err(|_| Code::Unknown)?;
+        // A reply token names only the conversation, whose thread is unknown without its head.
+        let (head, _) = router.contacts().stored_head_and_link(session).await.map_err(unavailable)?;
+        if head.is_none() && session != thread {
+            prints.store_redacted(session, session, &all).await.map_err(|_| Code::Unknown)?;
+        }
     }
     Ok(())
 }
@@ -427,6 +432,14 @@ impl RedactPermit {
             (relation, Self { router: Arc::clone(&self.router), principal, head: Arc::new(head) })
         };
         Ok(related.into_iter().map(permit).collect())
+    }
+
+    /// The merged threads among what [`Self::related`] returned, for the decision log.
+    pub fn merged_threads(related: &[(Relation, Self)]) -> Vec<MergedThread> {
+        let merged =
+            related.iter().filter(|(it, _)| matches!(it, Relation::MergeSource | Relation::MergeTarget));
+        let latest: BTreeMap<_, _> = merged.map(|(_, it)| (it.thread(), it.session())).collect();
+        latest.into_iter().map(|(thread, session)| MergedThread { thread, session }).collect()
     }
 
     /// Keeps later email in its thread from bringing these texts back.

@@ -34,7 +34,7 @@ pub(crate) async fn remove_copies(
         visits.await.map_err(unavailable)?;
         let session = forward.session();
         for (seq, copy) in copies {
-            let decision = copy.removal_decision(state, session, seq).await?;
+            let decision = Box::pin(copy.removal_decision(state, session, seq)).await?;
             let key = copy.id.key;
             replay_removal(state, forward.principal().clone(), FileCopy { session, key }, seq).await?;
             if let Some(log) = state.decisions.get() {

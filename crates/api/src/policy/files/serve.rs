@@ -18,6 +18,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::{content_type, is_inline_image, is_playable};
 use holdfast_files::{FileCopy, Files, FilesError};
+use holdfast_history::related::Relation;
 use holdfast_shard_api::{Principal, RequestError};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -103,10 +104,16 @@ impl SharedFileInfo {
             Some(router) => RedactPermit::internal(router, session, Actor::System).await?,
             None => None,
         };
+        let merged = match &permit {
+            Some(permit) => {
+                RedactPermit::merged_threads(&permit.related(state, Relation::SAME_CUSTOMER).await?)
+            }
+            None => Vec::new(),
+        };
         let (thread, fingerprints) =
             permit.map(|it| it.suppression_entry(&[self.id.sha256_hex()].into())).unzip();
         let fingerprints = fingerprints.unwrap_or_default();
-        Ok(Decision::FileRemoved { session, seq, key: self.id.key, thread, fingerprints })
+        Ok(Decision::FileRemoved { session, seq, key: self.id.key, thread, fingerprints, merged })
     }
 }
 

@@ -34,7 +34,7 @@ pub(crate) async fn remove_retracted_copies(state: &ApiState, session: SessionId
             }
             let selection = Selection { fields: event.what.text_fields(), event, ranges: Vec::new() };
             for quote in forward.find_quotes(&selection, true).await? {
-                forward.run(&forward.reread_selection(&quote).await?, &state.random_id()).await?;
+                forward.run(&forward.reread_selection(&quote).await?, &state.random_id(), &[]).await?;
             }
         }
     }

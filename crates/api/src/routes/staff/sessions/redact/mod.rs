@@ -14,7 +14,7 @@ use holdfast_api_types::bodies::TextRange;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::Written;
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_decision_log::Decision;
+use holdfast_decision_log::{Decision, MergedThread};
 use holdfast_domain::contact::SessionFacts;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
@@ -199,7 +199,12 @@ struct Redactor<'a> {
 
 impl Redactor<'_> {
     /// Redacts, and logs it unless it was rejected.
-    async fn run(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
+    async fn run(
+        &self,
+        selection: &Selection,
+        id: &MessageId,
+        merged: &[MergedThread],
+    ) -> Result<Receipt, Problem> {
         let result = self.apply(selection, id).await;
         let may_be_stored = result
             .as_ref()
@@ -210,6 +215,7 @@ impl Redactor<'_> {
             let redaction = holdfast_decision_log::Redaction {
                 thread: Some(thread),
                 fingerprints,
+                merged: merged.to_vec(),
                 session: self.permit.session(),
                 seq: selection.event.seq,
                 at: selection.event.at,

@@ -70,17 +70,18 @@ impl Redactor<'_> {
                 matches => found.push((other, matches?)),
             }
         }
+        let merged = RedactPermit::merged_threads(&related);
         let mut overflow = None;
         while let Some((other, matches)) = found.pop() {
             for one in &matches {
-                match other.run(&other.reread_selection(one).await?, &self.state.random_id()).await {
+                match other.run(&other.reread_selection(one).await?, &self.state.random_id(), &merged).await {
                     Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
                     Err(problem) => return Err(problem),
                     Ok(_) => {}
                 }
             }
         }
-        let receipt = self.run(selection, id).await?;
+        let receipt = self.run(selection, id, &merged).await?;
         overflow.map_or(Ok(receipt), Err)
     }
 
