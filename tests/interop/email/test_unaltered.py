@@ -288,7 +288,7 @@ class Restore(unittest.TestCase):
         with Node(servers, TABLES + channel(servers, "restored", service="team")) as own:
             data, backup = own.directory / "data", own.directory / "backup"
             receive("before", "In the backup")
-            source, kept = receive("merged", "Lid"), receive("kept", "Pot")
+            source = receive("merged", "Lid")
             own.act(source, "messages", text="Which lid?")
             question = customers.wait("merged")
             own.stop()
@@ -309,9 +309,14 @@ class Restore(unittest.TestCase):
             resume = until("the email", lambda: customers.emails("chat"), 20)[0]
             deliver(compose("chat", "PIN wombat17", parent=resume), mailbox="restored")
             redact(chat, "PIN wombat17")
+            deliver(compose("merged", "Pot", subject="Another matter"), mailbox="restored")
+            threads = own.addresses_by_session
+            (kept,) = until(
+                "the second thread",
+                lambda: {it for it, to in threads().items() if to == "merged@customer.test"} - {source},
+            )
             after = own.call(f"/v1/sessions/{source}")["seq"]
-            confirmed = ["merged@customer.test", "kept@customer.test"]
-            own.act(source, "merge", into=kept, after=after, confirmed_addresses=confirmed)
+            own.act(source, "merge", into=kept, after=after)
             deliver(compose("merged", "Key numbat23", parent=question), mailbox="restored")
             redact(kept, "Key numbat23")
             target = {"session": receive("erased", "Forget me"), "reference": "R", "confirmed_count": 1}
