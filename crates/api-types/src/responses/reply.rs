@@ -10,7 +10,7 @@ use crate::time::Moment;
 /// How and when the customer gets a reply.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ReplyStatus {
-    /// Present once the customer was told that the reply comes later. It stays for the rest of the chat.
+    /// Present once the customer was told that the reply comes later. Absent while a queued chat is answered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     deferred: Option<DeferralReason>,

@@ -170,9 +170,7 @@ impl DecisionBuilder<'_> {
     /// A customer who has their answer gets none, because no list would keep its promise.
     pub(super) fn defer_reply(&mut self, why: Deferral) {
         self.mark_deferred(why);
-        let is_answered = self.state.first_human_reply().is_some()
-            && self.state.waiting_since(self.rules.service).is_none();
-        if is_answered && !self.state.needs_message() {
+        if self.state.is_answered_by_person(self.rules.service) {
             return;
         }
         let mut parts = match why {

@@ -77,6 +77,10 @@ impl Session {
         self.deferral().is_some_and(|why| why != Deferral::CustomerAway) && !self.has_message()
     }
 
+    pub(crate) fn is_answered_by_person(&self, service: &Service) -> bool {
+        self.first_human_reply().is_some() && self.waiting_since(service).is_none() && !self.needs_message()
+    }
+
     /// Whether the customer enters the queue only with a message. An unstaffed queue takes them at once,
     /// because an agent may sign in while they wait.
     pub(crate) fn needs_message_to_queue(&self) -> bool {
@@ -187,10 +191,12 @@ impl Session {
             || self.stays_while_away(customer, service)
             || self.step_awaiting_customer(center).is_some() && self.hands_over(center, service, false)
             || self.keeps_question_on_disconnect(center, service);
+        let is_answered_in_queue =
+            self.line.waiting && self.inbox().is_none() && self.is_answered_by_person(service);
         Some(ReplyOutlook {
-            deferred: self.deferral(),
+            deferred: self.deferral().filter(|_| !is_answered_in_queue),
             needs_message: self.needs_message() && !self.has_serving_party_except(None),
-            needs_email_address: self.asks_email(center),
+            needs_email_address: self.asks_email(center) && !is_answered_in_queue,
             emails_unread: center.can_email(self.service())
                 && emails.is_some_and(|emails| self.target(emails.target).is_some()),
             is_parked: self.paused_parking().is_some(),

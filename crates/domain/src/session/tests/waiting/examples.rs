@@ -177,6 +177,11 @@ fn a_bulk_reply_ends_the_wait_of_a_queued_chat_and_is_emailed_if_the_page_has_ju
 
 #[test]
 fn a_queued_chat_is_promised_no_further_reply_after_a_bulk_reply() {
+    let shown_promise = |world: &World| {
+        let mut center = world.latest.center.clone();
+        center.services.insert("chat".into(), world.latest.service.clone());
+        world.latest.session.reply_outlook(&center).unwrap()
+    };
     for (steps, is_promised) in [(&[Ask][..], true), (&[Ask, Step::BulkReply][..], false)] {
         let mut world = World::new(Setup { channel: None, is_async: false, takes_messages: true, ..INBOX });
         for step in steps {
@@ -187,5 +192,10 @@ fn a_queued_chat_is_promised_no_further_reply_after_a_bulk_reply() {
         let promises = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains("We will reply"));
         let state = (play.session.is_left_message(), play.events.iter().any(promises));
         assert_eq!(state, (true, is_promised), "{}", play.transcript());
+        let outlook = shown_promise(&world);
+        assert_eq!(outlook.deferred.is_some(), is_promised, "{}", play.transcript());
+        assert!(is_promised || !outlook.needs_email_address);
+        world.perform(Ask, 1);
+        assert!(shown_promise(&world).deferred.is_some(), "{}", world.latest.transcript());
     }
 }
