@@ -323,8 +323,9 @@ test("a supervisor corrects a guessed language, and a queued chat gets a reply o
   const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
   await sue.view("Open");
   await expect(sue.section("In the queue").locator(".name > b")).toHaveText(["Vera", "Tim"]);
-  const reply = async () => {
+  const reply = async (afterSelection) => {
     await sue.button("Select the group In the queue").click();
+    await afterSelection?.();
     await sue.button("Reply", sue.page.locator(".list-tools")).click();
     await sue.dialog().getByRole("radio", { name: "Outage" }).click();
     const guesses = sue.dialog().getByRole("group", { name: "Check these languages" });
@@ -335,8 +336,12 @@ test("a supervisor corrects a guessed language, and a queued chat gets a reply o
     await sue.button("Send 2 replies").click();
   };
   const results = sue.page.locator(".bulk-results");
-  await reply();
-  await expect(results).toContainText("2 of 2 succeeded");
+  await reply(() => vera.say("Also, cancel order 4711"));
+  await expect(results.getByRole("listitem")).toHaveText([/^Vera: Skipped: the customer has written again/, /^Tim: Replied/]);
+  await sue.button("Reply", sue.page.locator(".list-tools")).click();
+  await sue.dialog().getByRole("radio", { name: "Outage" }).click();
+  await sue.button("Send 1 reply").click();
+  await expect(results).toContainText("1 of 1 succeeded");
   await reply();
   await expect(results.locator(".failed")).toHaveText([/already has this reply/, /already has this reply/]);
   await sue.button("Clear selection").click();

@@ -16,12 +16,12 @@ import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { addTag, assign, close, markSpam, onCurrent, take, undo } from "./actions.ts";
+import { addTag, assign, close, markSpam, onCurrent, seqAt, take, undo } from "./actions.ts";
 import type { Action, Bulk } from "./bulk.ts";
 import { isFiltered, isQueuedChat } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 import { ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
-import { canReply, canSnooze, continueRun, forgetRun, type Plan, startRun } from "./runs.ts";
+import { canReply, canSnooze, continueRun, forgetRun, type Plan, type Recipient, startRun } from "./runs.ts";
 
 import "./inbox.css";
 
@@ -39,10 +39,11 @@ const HOUR_MS = 3_600_000;
 type BulkDialog = ComponentType<DialogProps & RunDialogProps>;
 
 /** A queued row has no `seq`, and on the board no language either. */
-const withLanguage = async (entry: InboxEntry): Promise<InboxEntry> =>
-  isQueuedChat(entry) && !entry.seq
-    ? callStaff("GET /v1/inbox/{session}", { path: { session: entry.session } }).catch(() => entry)
-    : entry;
+async function asRecipient(entry: InboxEntry, selectedAt: number): Promise<Recipient> {
+  if (!isQueuedChat(entry) || entry.seq) return entry;
+  const current = await callStaff("GET /v1/inbox/{session}", { path: { session: entry.session } }).catch(() => entry);
+  return { ...current, selectedSeq: await seqAt(entry, selectedAt).catch(() => 0) };
+}
 
 /** Appears below the list while rows are selected. */
 export function BulkBar({ desk }: { desk: Desk }) {
@@ -82,8 +83,9 @@ export function BulkBar({ desk }: { desk: Desk }) {
     await startRun(desk, rows, plan);
     desk.lists.refresh();
   };
+  const readRecipients = () => Promise.all(entries.map((entry) => asRecipient(entry, bulk.selectedAt)));
   const show = async (Dialog: BulkDialog) =>
-    setOpen({ Dialog, entries: Dialog === ReplyDialog ? await Promise.all(entries.map(withLanguage)) : entries });
+    setOpen({ Dialog, entries: Dialog === ReplyDialog ? await readRecipients() : entries });
   const stop = () => {
     bulk.stop();
     forgetRun(desk);

@@ -66,7 +66,7 @@ export const addTag =
   };
 
 /** The last event up to this time. The rows of live chats and search results have no `seq`. */
-async function seqAt(entry: InboxEntry, time: number): Promise<number> {
+export async function seqAt(entry: InboxEntry, time: number): Promise<number> {
   const { seq } = await stateOf(entry);
   const options = { path: { session: entry.session }, query: { from: Math.max(0, seq - RECENT_EVENTS) } };
   const { events } = await callStaff("GET /v1/sessions/{session}/events", options);

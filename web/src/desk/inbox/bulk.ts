@@ -50,9 +50,10 @@ export class Bulk {
   /** The rows that were selected before a reload. The list may no longer have them. */
   restored: readonly InboxEntry[] = [];
 
-  private running: Promise<unknown> = Promise.resolve();
   /** When the selection began, or the last action on it did. */
-  private selectedAt = 0;
+  selectedAt = 0;
+
+  private running: Promise<unknown> = Promise.resolve();
   /** The `seq` of each row when it was selected. A list may reload meanwhile, and nobody reads such a row again. */
   private readonly seen = new Map<string, number>();
   private readonly rows: () => readonly InboxEntry[];

@@ -25,8 +25,11 @@ const RESPONSES_SEARCHED = 50;
 /** `texts` has the typed text for each language of the selection. */
 export type Plan = { texts: Record<string, string> } | { response: string } | { due: string };
 
-/** `chosen` replaces the conversation's language for this reply. */
-export type Recipient = InboxEntry & { chosen?: string };
+/**
+ * `chosen` replaces the conversation's language for this reply. A queued chat has `selectedSeq`, because its `seq`
+ * is read later, when the dialog opens.
+ */
+export type Recipient = InboxEntry & { chosen?: string; selectedSeq?: number };
 
 interface Run {
   id: string;
@@ -83,7 +86,7 @@ function ccOf(events: readonly Event[]): string[] {
 }
 
 /** One request, of which the server stores all parts or none. */
-async function reply(entry: InboxEntry, id: string, { name, text, content, file, effects }: StandardResponse): Promise<string> {
+async function reply(entry: Recipient, id: string, { name, text, content, file, effects }: StandardResponse): Promise<string> {
   // Any other step would cost a queued chat its position.
   const steps = stepsOf(effects).filter(({ kind }) => entry.inbox || kind === "add" || kind === "remove");
   if (!text && !file && steps.length === 0) throw new Skipped(t("failed.live"));
@@ -95,7 +98,7 @@ async function reply(entry: InboxEntry, id: string, { name, text, content, file,
   if (!entry.inbox && events.some(isSame)) throw new Skipped(t("failed.same"));
   const fields: WholeEmail = {
     text: whole,
-    after: entry.seq,
+    after: entry.selectedSeq ?? entry.seq,
     unless_answered: true,
     bulk: true,
     ...(file && { response: name }),
