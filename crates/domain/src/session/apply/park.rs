@@ -41,11 +41,15 @@ impl Session {
             && matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxReason::Woken)
     }
 
-    pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {
+    pub(in crate::session) fn is_choice(&self, what: &EventKind) -> bool {
         let EventKind::Message { text, rich, .. } = what else { return false };
         rich.as_deref().and_then(RichPart::answer).is_some_and(|answer| answer.field_values.is_empty())
             || self.question().is_some_and(|question| question.parse_answer(text).is_some())
-            || Mention::find(text).is_some_and(|mention| mention.is_alone())
+    }
+
+    pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {
+        let EventKind::Message { text, .. } = what else { return false };
+        self.is_choice(what) || Mention::find(text).is_some_and(|mention| mention.is_alone())
     }
 
     fn apply_parked(&mut self, event: &Event, parked: &Parked) {

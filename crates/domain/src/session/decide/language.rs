@@ -16,6 +16,8 @@ use crate::session::{DecisionContext, Draft, Session};
 pub(super) const LANGUAGE_STORAGE_LEVEL: u32 = 7;
 /// Detection ends after this many messages of all parties, about five of them the customer's.
 const DETECTION_MESSAGES_MAX: u64 = 12;
+/// How the English texts begin that stand for a messenger's content without text.
+const GENERATED_TEXT_PREFIXES: [&str; 4] = ["Unsupported message (", "Location: ", "Contact: ", "Order:\n"];
 
 impl Session {
     /// The language of the customer's message among these drafts. It reads no text once the language is known.
@@ -32,10 +34,14 @@ impl Session {
         }
         let mut written = drafts.iter().filter(|it| self.is_customer_request(&it.by, &it.what));
         let (message, text) = written.find_map(|it| Some((&it.what, it.what.main_text()?)))?;
+        let is_email = message.meta().is_some_and(MessageMeta::is_email);
+        let is_generated = !is_email && GENERATED_TEXT_PREFIXES.iter().any(|prefix| text.starts_with(prefix));
+        if is_generated || self.is_choice(message) {
+            return None;
+        }
         let detect = |text: &str| language::detect(text, |code| is_language_configured(code, rules));
         let code = detect(text).or_else(|| {
-            let whole =
-                message.unfolded_text().filter(|_| message.meta().is_some_and(MessageMeta::is_email))?;
+            let whole = message.unfolded_text().filter(|_| is_email)?;
             // Staff may have written the subject of a later email.
             let subject = self.data.get(SUBJECT_KEY).filter(|_| self.tally.messages <= 1);
             detect(&format!("{}\n{whole}", subject.map_or("", String::as_str)))

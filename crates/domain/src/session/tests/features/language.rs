@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_config::center::{Service, Source, parse};
 
+use crate::session::content::RichPart;
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::language::{CHOSEN_KEY, GUESS_KEY};
@@ -177,6 +178,39 @@ fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
             play.take_over();
             assert_eq!(queues(&play), expected, "{guess}: {text}");
         }
+    }
+}
+
+#[test]
+fn the_title_of_a_choice_decides_nothing() {
+    let title = "I would like to know where my order is and when it will arrive";
+    assert_eq!(start(routing(Harness::new()), title).session.language(), "en");
+    let flow = format!(
+        "[flow]\nmain = [{{ step = 'topic', ask = 'Topic?', choices = ['{title}'] }}, \
+         {{ step = 'agent', queue = 'support' }}]"
+    );
+    for is_tapped in [true, false] {
+        let data = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), "fr".to_owned())).into();
+        let mut play = create(routing(with(&flow)), SessionInit { data, ..session_init() }, "ok");
+        let answer = play.session.question().unwrap().parse_answer(title).unwrap();
+        let rich = is_tapped.then(|| Box::new(RichPart::Answer(answer)));
+        let act = Act::Send { text: title.into(), rich, audience: Audience::All, reply_to: None };
+        play.ask(play.by("customer"), act);
+        assert_eq!(
+            (play.session.language(), queues(&play)),
+            ("fr", vec!["billing"]),
+            "{}",
+            play.transcript()
+        );
+    }
+}
+
+#[test]
+fn the_text_of_a_location_or_an_order_decides_nothing() {
+    for text in [format!("Location: {ENGLISH}"), format!("Order:\n1 x {ENGLISH}")] {
+        let mut play = start(current(Harness::new()), &text);
+        send(&mut play, FRENCH);
+        assert_eq!(play.session.language(), "fr", "{text}");
     }
 }
 
