@@ -97,6 +97,24 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
 }
 
 #[tokio::test]
+async fn a_position_lost_in_a_restore_gets_the_whole_transcript_and_live_events() {
+    let node = gms_node().await;
+    let earlier = Client::begin(&node).await;
+    earlier.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
+    let begun = earlier.poll_data().await;
+    let key = &begun["secureKey"];
+    let client = Client::begin(&node).await;
+    client
+        .publish(json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": 3_000}))
+        .await;
+    let again = client.poll_data().await;
+    assert_eq!(again["messages"][0], begun["messages"][0], "{again}");
+    earlier.publish(json!({"operation": "sendMessage", "message": "Hello", "secureKey": key})).await;
+    let received = client.poll_data().await;
+    assert_eq!(received["messages"][0]["text"], "Hello", "{received}");
+}
+
+#[tokio::test]
 async fn jsonp_and_websocket_transports_work() {
     let node = gms_node().await;
     let hello = "%5B%7B%22channel%22%3A%22%2Fmeta%2Fhandshake%22%7D%5D";

@@ -9,6 +9,8 @@ use std::time::Duration;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Seq;
 use holdfast_domain::session::event::{Event, EventKind, LeaveReason};
+use holdfast_domain::session::rejection::Rejection;
+use holdfast_shard_api::RequestError;
 use serde_json::{Value, json};
 
 use super::clients::Client;
@@ -203,6 +205,11 @@ async fn push_events(
         };
         let mut page = match read {
             Ok(page) => page,
+            // The position is beyond the restored journal, so send the whole transcript again.
+            Err(RequestError::Rejected(Rejection::LostInRestore)) if from > 1 => {
+                from = 1;
+                continue;
+            }
             Err(error) => {
                 let problem = Problem::from(error);
                 if problem.code.spec().status != 503 {
