@@ -285,15 +285,23 @@ class Restore(unittest.TestCase):
             command = [BINARY, "store", *arguments]
             subprocess.run(command, cwd=own.directory, env=own.env, check=True, capture_output=True)
 
-        with Node(servers, TABLES + channel(servers, "restored", service="team")) as own:
+        # Downloads stay pending while the scanner is unavailable.
+        scanner = {"HOLDFAST_FILES__SCANNER": str(servers.root / "absent.sock")}
+        with Node(servers, TABLES + channel(servers, "restored", service="team"), scanner) as own:
             data, backup = own.directory / "data", own.directory / "backup"
             receive("before", "In the backup")
             source = receive("merged", "Lid")
             own.act(source, "messages", text="Which lid?")
             question = customers.wait("merged")
+            deliver(attach(compose("pending", "My license"), b"L<D<<NUMBAT"), mailbox="restored")
+            pending = own.session("pending")
+            own.wait(pending, type="attachment_pending")
             own.stop()
             shutil.copytree(data, backup)
+            del own.env["HOLDFAST_FILES__SCANNER"]
             own.start()
+            (file,) = own.wait(pending, kind="file")
+            own.call(f"/v1/sessions/{pending}/files/{file['seq']}", method="DELETE")
             receive("after", "Not in the backup")
             secret = receive("secret", "Password quokka42")
             seq = own.events(secret, email=True)[0]["seq"]
@@ -328,9 +336,9 @@ class Restore(unittest.TestCase):
             store("restore", "--data", "data")
             own.start()
             until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
-            until("the emails", lambda: len(list(own.records())) >= 7 and not servers.count("restored"), 20)
+            until("the emails", lambda: len(list(own.records())) >= 8 and not servers.count("restored"), 20)
             self.assertEqual(own.texts(source), ["Lid", "Key ********"])
-            others = {it["session"] for it in own.records()} - {scan, source, kept}
+            others = {it["session"] for it in own.records()} - {scan, source, kept, pending}
             texts = sorted(text for session in others for text in own.texts(session))
             self.assertEqual(
                 texts, ["In the backup", "Not in the backup", "PIN ********", "Password ********"]
@@ -338,3 +346,5 @@ class Restore(unittest.TestCase):
             (message,) = own.events(scan, type="message", email=True)
             self.assertIn("[File with erased or redacted content removed]", message["text"])
             self.assertEqual(own.events(scan, kind="file"), [])
+            own.wait(pending, type="attachment_failed")
+            self.assertEqual(own.events(pending, kind="file"), [])

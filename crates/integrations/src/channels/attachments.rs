@@ -81,6 +81,9 @@ impl Channels {
     /// Returns when the conversation has received the result, or could not be reached.
     async fn fetch_attachment(&self, download: &Download) {
         let is_email = download.media.details.contains_key(email::CHANNEL_DETAIL);
+        if is_email {
+            self.await_restore_release().await;
+        }
         let mut backoff =
             BACKOFF_SECS.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF_SECS.len() });
         let (why, largest) = loop {

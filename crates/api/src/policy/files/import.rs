@@ -6,13 +6,14 @@ use axum::body::Body;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{Audience, MessageId, Seq, Time};
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId, Time};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::content_type;
 use holdfast_files::{FileCopy, Upload};
+use holdfast_history::fingerprints::Fingerprints;
 use holdfast_integrations::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::outbound::Download;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};
@@ -77,15 +78,31 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
                 return Err(problem);
             }
         };
+    let file_id = FileId { key: upload.copy.key, sha256, is_scanned: scanned };
+    if let Err(problem) = reject_deleted(state, summary.head.thread_id(), &file_id).await {
+        upload.discard().await;
+        return Err(problem);
+    }
     let stored = AttachmentStored {
         attachment: download.attachment,
-        file_id: FileId { key: upload.copy.key, sha256, is_scanned: scanned }.to_string(),
+        file_id: file_id.to_string(),
         name: given_name.unwrap_or_else(|| format!("{}.{}", incoming.kind, default_extension(mime))),
         bytes,
         mime: mime.to_owned(),
     };
     let file = NewFile { principal: Principal::from_actor(Actor::System), ..file };
     report_stored_file(state, &file, stored, upload, admission.rules.keep).await
+}
+
+/// A restored backup may still await the download of a file that was deleted since.
+async fn reject_deleted(state: &ApiState, thread: SessionId, file: &FileId) -> Result<(), Problem> {
+    let Some(router) = state.node_router.get().filter(|it| it.center().has_mailbox()) else { return Ok(()) };
+    let prints = Fingerprints::new(&**router);
+    let removed = prints.read_redacted(thread).await.map_err(|_| Code::Unknown)?;
+    if prints.compute(&file.sha256_hex()).is_some_and(|it| removed.contains(&it)) {
+        return Err(Code::NoFile.into());
+    }
+    Ok(())
 }
 
 /// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
@@ -131,7 +148,7 @@ fn classify(problem: Problem) -> ImportError {
         Code::FileTooLarge | Code::FilesFull => AttachmentFailure::TooLarge,
         Code::FileType => AttachmentFailure::TypeNotAllowed,
         Code::FileInfected => AttachmentFailure::Infected,
-        Code::FilesDisabled | Code::NoFileStore | Code::NoAgentYet | Code::TooManyFiles => {
+        Code::FilesDisabled | Code::NoFileStore | Code::NoAgentYet | Code::TooManyFiles | Code::NoFile => {
             AttachmentFailure::NotAllowed
         }
         Code::UploadIncomplete => return ImportError::Temporary("the download was interrupted".to_owned()),
