@@ -14,8 +14,8 @@ use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Row, Rows, Slice, SwapOutcome, Table, WriteError};
 
-use crate::accounts::revocations;
 use crate::accounts::security::{reset_reused_names, revoke_links};
+use crate::accounts::{bindings, revocations};
 use crate::centers::Centers;
 use crate::former::FormerLookup;
 use crate::levels::{Levels, RaiseError};
@@ -253,7 +253,13 @@ pub async fn apply(
     let level = level_for(&old, required, levels).await?;
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
     revocations::revoke_disabled(rows, access, &old, &new, runtime.now()).await?;
-    revoke_links(rows, &centers.declared(), &new).await?;
+    let declared = centers.declared();
+    // A token from single sign-on would stay valid for a group's user or a new agent of that name.
+    let removed_bound = bindings::removed_accounts(rows, &declared, &new).await?;
+    for agent in &removed_bound {
+        revocations::revoke_all_devices(rows, access, agent, runtime.now()).await?;
+    }
+    revoke_links(rows, &declared, &new).await?;
     let text =
         if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };

@@ -107,6 +107,39 @@ fn agent(node: &Node, signed: &HttpResponse) -> Agent {
     Agent::with_token(node, signed.ok_json()["token"].as_str().expect("a token"))
 }
 
+const LEA: &str = "[agent.\"lea@example.com\"]\nnick = \"Lea\"\nunits = [\"demo\"]\nroles = [\"agent\"]\n";
+
+async fn apply_with(node: &Node, provider: &MockProvider, tables: &str) {
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    let apply = node.ops_request("PUT", "/v1/config?force=all").header("if-match", &version);
+    apply.text(center(provider) + tables).send().await.ok_json();
+}
+
+async fn sign_in_lea(node: &Node, provider: &MockProvider, groups: &[&str]) -> Agent {
+    let claims = json!({"sub": "1", "email": "lea@example.com", "groups": groups});
+    agent(node, &sign_in(node, provider, &claims, &json!({})).await)
+}
+
+async fn is_signed_in(agent: &Agent) -> bool {
+    agent.request("GET", "/v1/agents/me").send().await.status != 401
+}
+
+#[tokio::test]
+async fn deleting_an_agent_signs_them_out_and_revives_no_lost_group() {
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
+    sign_in_lea(&node, &provider, &["CC Support"]).await;
+    for groups in [["CC Support"], ["staff"]] {
+        apply_with(&node, &provider, LEA).await;
+        let lea = sign_in_lea(&node, &provider, &groups).await;
+        assert!(is_signed_in(&lea).await, "{groups:?}");
+        apply_with(&node, &provider, "").await;
+        assert!(!is_signed_in(&lea).await, "{groups:?}");
+    }
+    let colleagues = Agent::sign_in(&node, "sue").await.request("GET", "/v1/colleagues?q=lea").send().await;
+    assert!(!colleagues.ok_json().to_string().contains("lea@example.com"), "{}", colleagues.text);
+}
+
 #[tokio::test]
 async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let provider = MockProvider::start().await;

@@ -1,13 +1,17 @@
 //! Which identity an account is bound to. The account's row decides; the identity's row is only an index, valid
 //! while the account points back to it. Read at sign-in and never cached.
 
+use std::collections::BTreeSet;
+
+use futures_util::future::try_join_all;
 use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
 use holdfast_config::center::sign_in::IdentityBinding;
 use holdfast_domain::stored::access::{decode_binding, encode_binding};
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
-use super::{ConfigRow, unreadable_error};
+use super::{CONCURRENT_ACCOUNTS_MAX, ConfigRow, unreadable_error};
 
 fn account_cell(agent: &AgentId) -> ConfigRow {
     ConfigRow::single(format!("account\0{}", agent.0))
@@ -24,6 +28,29 @@ fn index_cell(binding: &IdentityBinding) -> ConfigRow {
 pub async fn get(rows: &dyn Rows, agent: &AgentId) -> Result<Option<IdentityBinding>, RequestError> {
     let stored = account_cell(agent).read(rows).await.map_err(unreadable_error)?;
     stored.map_or(Ok(None), |bytes| decode_binding(&bytes).map_err(unreadable_error))
+}
+
+/// The bound accounts that `old` has and `new` lacks.
+pub(crate) async fn removed_accounts(
+    rows: &dyn Rows,
+    old: &Center,
+    new: &Center,
+) -> Result<BTreeSet<AgentId>, RequestError> {
+    let removed: Vec<&AgentId> = old.agents.keys().filter(|name| !new.agents.contains_key(*name)).collect();
+    let mut bound = BTreeSet::new();
+    for chunk in removed.chunks(CONCURRENT_ACCOUNTS_MAX) {
+        let mut reads = Vec::new();
+        for agent in chunk {
+            reads.push(get(rows, agent));
+        }
+        let found = try_join_all(reads).await?;
+        for (agent, binding) in chunk.iter().zip(found) {
+            if binding.is_some() {
+                bound.insert(AgentId::clone(agent));
+            }
+        }
+    }
+    Ok(bound)
 }
 
 /// The account that an identity was bound to last.

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::{ReadError, Rows, Slice, SwapOutcome, Table, WriteError, WriteRejection};
 
+const CONCURRENT_ACCOUNTS_MAX: usize = 32;
 pub(super) const SWAP_ATTEMPTS_MAX: usize = 20;
 pub(super) const CONTENTION_ERROR: RequestError = RequestError::Busy { retry_ms: 1_000 };
 

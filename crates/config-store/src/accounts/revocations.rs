@@ -105,12 +105,20 @@ pub(crate) async fn revoke_disabled(
 ) -> Result<(), RequestError> {
     for (agent, known) in &old.agents {
         if known.disabled != new.agents.get(agent).is_some_and(|known| known.disabled) {
-            let revocation =
-                Revocation { agent: agent.clone(), device: None, cutoff: now.plus(STAFF_TOKEN_TTL_MS) };
-            put(rows, access, &revocation, now).await?;
+            revoke_all_devices(rows, access, agent, now).await?;
         }
     }
     Ok(())
+}
+
+pub(crate) async fn revoke_all_devices(
+    rows: &dyn Rows,
+    access: &Access,
+    agent: &AgentId,
+    now: Time,
+) -> Result<(), RequestError> {
+    let revocation = Revocation { agent: agent.clone(), device: None, cutoff: now.plus(STAFF_TOKEN_TTL_MS) };
+    put(rows, access, &revocation, now).await
 }
 
 /// Returns the bucket's entries.

@@ -10,11 +10,10 @@ use holdfast_config::center::Center;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
-use super::{CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, unreadable_error};
+use super::{CONCURRENT_ACCOUNTS_MAX, CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, unreadable_error};
 use crate::passwords::password_fingerprint;
 
 const VERSION: u8 = 1;
-const CONCURRENT_UPDATES: usize = 32;
 
 /// The row of one account. It has no `Debug`, because it holds a secret.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
@@ -170,7 +169,7 @@ pub(crate) async fn revoke_links(rows: &dyn Rows, old: &Center, new: &Center) ->
             row.link_generation += 1;
         }
     };
-    for chunk in changed.chunks(CONCURRENT_UPDATES) {
+    for chunk in changed.chunks(CONCURRENT_ACCOUNTS_MAX) {
         let mut updates = Vec::new();
         for agent in chunk {
             updates.push(update(rows, agent, end));
@@ -195,7 +194,7 @@ pub(crate) async fn reset_reused_names(
     }
     let mut changes = missing_agents(old, new, NameChange::Removed);
     changes.extend(missing_agents(new, old, NameChange::Added));
-    for chunk in changes.chunks(CONCURRENT_UPDATES) {
+    for chunk in changes.chunks(CONCURRENT_ACCOUNTS_MAX) {
         let mut updates = Vec::new();
         for (agent, change) in chunk {
             let change = *change;

@@ -34,11 +34,12 @@ pub async fn resolve_account(
     let is_configured = !roster.is_sso_user(&agent);
     let groups = known_groups(provider, &identity.groups);
     let person = SsoUser { nick: identity.nick, provider: name.to_owned(), groups };
+    let are_groups_known = matches!(identity.groups, Groups::Listed(_) | Groups::Absent);
     if !is_configured && person.groups.is_empty() {
         // Store the empty group list, so that the user's other devices lose access too. An ID token without
         // the `groups` claim counts as having an empty list, because Keycloak omits the claim for a user
         // without groups.
-        if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
+        if is_own && are_groups_known {
             roster.put_sso_user(agent.clone(), person).await?;
         }
         return Err(no_group(provider, &agent, &identity.groups));
@@ -46,7 +47,8 @@ pub async fn resolve_account(
     if !is_own && !roster.rebind(agent.clone(), stored, Some(binding)).await? {
         return Err(already_bound(provider, &agent));
     }
-    if !is_configured {
+    // The stored groups apply again when the agent's table is removed, so they must stay current.
+    if !is_configured || (are_groups_known && roster.sso_user(&agent).is_some()) {
         roster.put_sso_user(agent.clone(), person).await?;
     }
     Ok(agent)
