@@ -264,8 +264,11 @@ pub async fn apply(
         if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
     let is_ours = commit(rows, base + 1, &row, text).await?;
-    if is_ours && let Err(error) = reset_reused_names(rows, &old, &new, runtime.now()).await {
-        tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor");
+    if is_ours
+        && let Err(error) =
+            reset_reused_names(rows, access, &declared, &new, &removed_bound, runtime.now()).await
+    {
+        tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor or binding");
     }
     let current = reload().await?;
     if is_ours { Ok(base + 1) } else { Err(ApplyError::Conflict { current }) }

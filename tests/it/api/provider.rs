@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::support::agent::PASSWORD_HASH;
 use crate::support::http::{HttpResponse, http_request};
 use crate::support::node::{self, NodePlan};
 use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider, REDIRECT_URI};
@@ -138,6 +139,20 @@ async fn deleting_an_agent_signs_them_out_and_revives_no_lost_group() {
     }
     let colleagues = Agent::sign_in(&node, "sue").await.request("GET", "/v1/colleagues?q=lea").send().await;
     assert!(!colleagues.ok_json().to_string().contains("lea@example.com"), "{}", colleagues.text);
+}
+
+#[tokio::test]
+async fn a_reused_name_is_unbound_but_a_rollback_keeps_its_binding() {
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&(center(&provider) + LEA)).start().await;
+    sign_in_lea(&node, &provider, &[]).await;
+    let moved = json!({"sub": "1", "email": "moved@example.com", "groups": []});
+    let successor = format!("{LEA}password_hash = \"{PASSWORD_HASH}\"\n");
+    for (table, status) in [(LEA, 200), (successor.as_str(), 403)] {
+        apply_with(&node, &provider, "").await;
+        apply_with(&node, &provider, table).await;
+        assert_eq!(sign_in(&node, &provider, &moved, &json!({})).await.status, status, "{table}");
+    }
 }
 
 #[tokio::test]

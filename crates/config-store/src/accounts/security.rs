@@ -1,16 +1,20 @@
 //! An account's second factor, link state and preferences, in one row. It is never cached and changes only by
 //! compare-and-set, so a code is used once and guesses are counted across all nodes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 use holdfast_shard_api::RequestError;
+use holdfast_shard_api::access::Access;
 use holdfast_store::rows::Rows;
 
-use super::{CONCURRENT_ACCOUNTS_MAX, CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, unreadable_error};
+use super::{
+    CONCURRENT_ACCOUNTS_MAX, CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, bindings, revocations,
+    unreadable_error,
+};
 use crate::passwords::password_fingerprint;
 
 const VERSION: u8 = 1;
@@ -84,9 +88,10 @@ impl AccountSecurity {
         self.factor_changed_at = now.max(self.factor_changed_at.plus(1));
     }
 
-    fn follow(&mut self, change: NameChange, now: Time) {
+    /// Returns whether the name now belongs to a new account.
+    fn follow(&mut self, change: NameChange, is_bound: bool, now: Time) -> bool {
         match change {
-            NameChange::Removed(_) if *self == Self::default() => {}
+            NameChange::Removed(_) if !is_bound && *self == Self::default() => {}
             NameChange::Removed(mark) => self.removed_password_fingerprint = Some(mark),
             NameChange::Added(mark) => {
                 if self.removed_password_fingerprint.take().is_some_and(|old| old != mark) {
@@ -94,9 +99,11 @@ impl AccountSecurity {
                     let link_generation = self.link_generation;
                     *self = Self { factor_changed_at: changed_at, link_generation, ..Self::default() };
                     self.touch(now);
+                    return true;
                 }
             }
         }
+        false
     }
 }
 
@@ -182,11 +189,13 @@ pub(crate) async fn revoke_links(rows: &dyn Rows, old: &Center, new: &Center) ->
 /// A name that is added again with another password hash is a new account, which inherits nothing. With the same
 /// hash, as after a rollback, the old password works again, so the second factor must stay.
 ///
-/// Call it after `new` is stored, so that an interruption can only leave a second factor in place.
+/// Call it after `new` is stored, so that an interruption can only leave a second factor or a binding in place.
 pub(crate) async fn reset_reused_names(
     rows: &dyn Rows,
+    access: &Access,
     old: &Center,
     new: &Center,
+    removed_bound: &BTreeSet<AgentId>,
     now: Time,
 ) -> Result<(), RequestError> {
     if old.version == 0 {
@@ -197,15 +206,32 @@ pub(crate) async fn reset_reused_names(
     for chunk in changes.chunks(CONCURRENT_ACCOUNTS_MAX) {
         let mut updates = Vec::new();
         for (agent, change) in chunk {
-            let change = *change;
-            updates.push(update(rows, agent, move |row: &mut AccountSecurity| row.follow(change, now)));
+            updates.push(follow_name(rows, access, agent, *change, removed_bound.contains(agent), now));
         }
         try_join_all(updates).await?;
     }
     Ok(())
 }
 
-/// The agents that have a password in `center`, and that `other` lacks.
+async fn follow_name(
+    rows: &dyn Rows,
+    access: &Access,
+    agent: &AgentId,
+    change: NameChange,
+    is_bound: bool,
+    now: Time,
+) -> Result<(), RequestError> {
+    let is_reused =
+        update(rows, agent, move |row: &mut AccountSecurity| row.follow(change, is_bound, now)).await?;
+    if is_reused && let Some(former) = bindings::get(rows, agent).await? {
+        bindings::replace(rows, agent, Some(&former), None).await?;
+        // The former holder may have signed in through a group since the removal.
+        revocations::revoke_all_devices(rows, access, agent, now).await?;
+    }
+    Ok(())
+}
+
+/// The agents of `center` that `other` lacks.
 fn missing_agents(
     center: &Center,
     other: &Center,
@@ -214,7 +240,7 @@ fn missing_agents(
     center
         .agents
         .iter()
-        .filter(|(name, agent)| !agent.password.is_empty() && !other.agents.contains_key(*name))
+        .filter(|(name, _)| !other.agents.contains_key(*name))
         .map(|(name, agent)| (name.clone(), change(password_fingerprint(&agent.password))))
         .collect()
 }
