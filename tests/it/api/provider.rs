@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::admin::support::admin;
 use crate::support::agent::PASSWORD_HASH;
 use crate::support::http::{HttpResponse, http_request};
 use crate::support::node::{self, NodePlan};
@@ -153,6 +154,22 @@ async fn a_reused_name_is_unbound_but_a_rollback_keeps_its_binding() {
         apply_with(&node, &provider, table).await;
         assert_eq!(sign_in(&node, &provider, &moved, &json!({})).await.status, status, "{table}");
     }
+}
+
+#[tokio::test]
+async fn an_import_disables_an_agent_who_signed_in_through_a_group() {
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
+    let lea = sign_in_lea(&node, &provider, &["CC Support"]).await;
+    let import = |step: &str| admin(&node, "POST", &format!("/v1/admin/import/agents/{step}"));
+    let list = b"name,suspended\nlea@example.com,yes\n".to_vec();
+    let shown = import("preview").body(list).send().await.ok_json();
+    assert_eq!(shown["rows"][0]["changed"], json!(["disabled"]), "{shown}");
+    assert!(shown["warnings"].to_string().contains("their own entry"), "{shown}");
+    let apply = import("apply").header("If-Match", &shown["version"].to_string());
+    let applied = apply.header("Idempotency-Key", "k").json(&json!({"rows": shown["rows"]})).send().await;
+    assert_eq!(applied.ok_json()["passwords"], json!([]));
+    assert!(!is_signed_in(&lea).await);
 }
 
 #[tokio::test]

@@ -86,6 +86,11 @@ impl AgentKeys {
         ]
     }
 
+    fn changes_from(&self, old: &Self) -> Map<String, Value> {
+        let differing = self.values().into_iter().zip(old.values()).filter(|(new, old)| new != old);
+        differing.map(|((key, value), _)| (key.to_owned(), value)).collect()
+    }
+
     fn check(&self, planned: &mut PlannedRow, center: &Center, references: &mut ReferenceChecker) {
         let row = &mut planned.row;
         let field = |row: &Row, noun: &str, name: &str| {
@@ -147,6 +152,7 @@ pub(super) fn edits(
     center: &Center,
     rows: &mut [PlannedRow],
     passwords: ImportPasswords,
+    is_sso_user: impl Fn(&AgentId) -> bool,
     hash: impl Fn(&str) -> String,
 ) -> Vec<(usize, Edit)> {
     reject_duplicate_names(rows);
@@ -161,18 +167,21 @@ pub(super) fn edits(
             planned
                 .reject(Some("name"), AGENT_NAME_RULE.error_message(&holdfast_spreadsheet::shorten(&name)));
         }
-        let existing = center.agents.get(&AgentId(name.clone()));
+        let id = AgentId(name.clone());
+        let existing = center.agents.get(&id);
         let old = existing.map(AgentKeys::of).unwrap_or_default();
         let new = old.clone().with_row(&usable);
         new.check(planned, center, &mut references);
         if !planned.row.is_valid() {
             continue;
         }
-        let differing = new.values().into_iter().zip(old.values()).filter(|(new, old)| new != old);
-        let mut set: Map<String, Value> =
-            differing.map(|((key, value), _)| (key.to_owned(), value)).collect();
+        let mut set = new.changes_from(&old);
         planned.is_new = existing.is_none();
         planned.changed_fields = set.keys().filter(|_| existing.is_some()).cloned().collect();
+        let create = planned.is_new || is_sso_user(&id);
+        if create {
+            set = new.changes_from(&AgentKeys::default());
+        }
         let hash = passwords.applies_to(existing).then(|| hash(&name));
         if let Some(hash) = hash.filter(|hash| existing.is_none_or(|agent| agent.password != *hash)) {
             set.extend([
@@ -182,8 +191,7 @@ pub(super) fn edits(
             planned.changed_fields.extend(existing.map(|_| "password".to_owned()));
         }
         if planned.is_write() {
-            let edit =
-                Edit { section: "agent".to_owned(), name, create: planned.is_new, set, ..Edit::default() };
+            let edit = Edit { section: "agent".to_owned(), name, create, set, ..Edit::default() };
             edits.push((index, edit));
         }
     }

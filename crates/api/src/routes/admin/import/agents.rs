@@ -22,6 +22,9 @@ use crate::auth::password::derive_temporary;
 use crate::routes::RouteState;
 use crate::routes::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
 
+const GROUPS_REPLACED_WARNING: &str = "changed agents who sign in through a group get their own entry; \
+    their groups at the identity provider then no longer apply";
+
 pub(super) struct ImportRequest {
     pub rows: Vec<Row>,
     pub passwords: ImportPasswords,
@@ -75,10 +78,15 @@ pub(super) async fn preview(
 ) -> Result<Plan, Problem> {
     let center = newest(import).await;
     let unit = unit.to_owned();
+    let router = import.router.clone();
     let placeholder = derive_temporary(import.state.runtime.random()).hash;
     let work = move || {
-        let warnings = fill_defaults(&center, &mut rows, &unit);
-        let edits = edits(&center, &mut rows, passwords, |_| placeholder.clone());
+        let mut warnings = fill_defaults(&center, &mut rows, &unit);
+        let edits =
+            edits(&center, &mut rows, passwords, |id| router.is_sso_user(id), |_| placeholder.clone());
+        if edits.iter().any(|(index, edit)| edit.create && !rows[*index].is_new) {
+            warnings.push(GROUPS_REPLACED_WARNING.to_owned());
+        }
         (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
     };
     let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.run_blocking(work).await?;
@@ -107,6 +115,7 @@ fn describe(Finding { path, message, .. }: Finding) -> String {
 async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<PlannedImport, Problem> {
     let center = newest(import).await;
     let state = import.state.clone();
+    let router = import.router.clone();
     let request = request.clone();
     let author = import.caller.audit_name();
     let work = move || {
@@ -117,7 +126,13 @@ async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<Planne
             ))
         };
         let mut rows: Vec<PlannedRow> = request.rows.iter().cloned().map(PlannedRow::new).collect();
-        let edits = edits(&center, &mut rows, request.passwords, |name| derive(name).hash);
+        let edits = edits(
+            &center,
+            &mut rows,
+            request.passwords,
+            |id| router.is_sso_user(id),
+            |name| derive(name).hash,
+        );
         let mut passwords = Vec::new();
         let mut active = 0;
         for planned in rows.iter().filter(|planned| planned.row.is_valid()) {
