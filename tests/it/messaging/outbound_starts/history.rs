@@ -98,6 +98,9 @@ async fn a_contacts_tag_ranks_a_new_email_only_after_the_customer_writes() {
     assert!(unanswered["priority"].is_null() && unanswered["priority_tag"].is_null(), "{unanswered}");
     assert_eq!(shop.answer(CLEO, "Hello", "It is me").await, session);
     until("the priority", || async { (row().await["priority_tag"] == "debtor").then_some(()) }).await;
+    let spam = format!("{}\r\nX-Spam-Flag: YES", shop.reply_headers("Hello").await);
+    assert_eq!(shop.receive(CLEO, &spam, "Any news").await, session);
+    assert_eq!(row().await["priority_tag"], "debtor", "a later unattended email changes nothing");
 }
 
 #[tokio::test]

@@ -12,12 +12,18 @@ use crate::session::{DecisionContext, Phase, Session};
 impl Session {
     /// Its own tags and its contact's. Typing another person's address adds none, and neither does another unit.
     fn effective_tag_names(&self, center: &Center) -> Vec<String> {
-        let is_unanswered =
-            self.is_started_by_staff() && !self.has_customer_participated(BindSource::ContactId, center);
+        let is_unanswered = self.is_started_by_staff() && !self.has_reply_confirmed_contact(center);
         let mut tags = if is_unanswered { Vec::new() } else { self.contact_tags() };
         tags.retain(|tag| center.tags.get(tag).is_some_and(|known| known.is_for(self.unit())));
         tags.extend_from_slice(&self.tags.names);
         tags
+    }
+
+    /// Unlike the right to bind an action's arguments, this outlasts a later bulk or forged email.
+    fn has_reply_confirmed_contact(&self, center: &Center) -> bool {
+        self.has_customer_participated(BindSource::ContactId, center)
+            || (self.messaging.email.as_ref().is_some_and(|email| email.has_received_personal_email)
+                && self.init.as_ref().is_some_and(|init| init.can_reply_confirm(center)))
     }
 
     pub(super) fn highest_tag_priority(&self, center: &Center) -> Option<TagPriority> {
@@ -84,5 +90,34 @@ impl DecisionBuilder<'_> {
         let prefer = self.state.line.requirements.as_ref().and_then(|it| it.prefer.clone());
         let queued = self.queued_event(place.queue, place.priority, place.since, prefer);
         self.system(Audience::Staff, queued);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use holdfast_base::types::{AgentId, PartyId, Seq, SessionId};
+    use holdfast_config::center::{Source, parse};
+
+    use crate::samples::session_init;
+    use crate::session::Session;
+    use crate::session::event::{Actor, ContactIdentified, SessionInit};
+
+    #[test]
+    fn only_a_web_chat_that_an_agent_created_lacks_its_contacts_priority() {
+        let text = "unit.main.title = 'Main'\nqueue.support.unit = 'main'\n\
+                    service.chat = { unit = 'main', queue = 'support' }\ntag.vip.priority = 20";
+        let center = parse(&[Source { name: "center.toml", text }]).unwrap();
+        for (creator, subject, expected) in [
+            (Actor::Integration("shop".into()), None, Some(20)),
+            (Actor::Party(PartyId(1)), Some("cleo".to_owned()), Some(20)),
+            (Actor::Staff(AgentId("eve".into())), None, None),
+        ] {
+            let mut session = Session::new(SessionId([7; 16]));
+            let init = SessionInit { creator: creator.clone(), signed_subject: subject, ..session_init() };
+            let unlinked = ContactIdentified::unlinked(session.id(), Seq(0));
+            let link = ContactIdentified { verified: true, tags: vec!["vip".into()], ..unlinked };
+            (session.init, session.contact.link) = (Some(init.into()), Some(link.into()));
+            assert_eq!(session.highest_tag_priority(&center).map(|it| it.priority), expected, "{creator:?}");
+        }
     }
 }

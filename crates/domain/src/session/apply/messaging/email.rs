@@ -48,6 +48,8 @@ impl Session {
         let state = self.messaging.email.get_or_insert_default();
         state.forbids_auto_reply =
             meta.facts.get(email::KIND_FACT).is_some_and(|kind| kind == email::KIND_UNATTENDED);
+        state.has_received_personal_email |=
+            meta.facts.get(email::KIND_FACT).is_some_and(|kind| kind == email::KIND_PERSONAL);
         state.is_machine_mail = meta.facts.contains_key(email::MACHINE_MAIL_FACT);
         (state.has_skipped_auto_reply, state.is_handed_over) = (false, false);
         if let EventKind::AttachmentPending(pending) = &event.what {

@@ -31,6 +31,8 @@ pub(crate) struct EmailState {
     pub(crate) awaits_agent: bool,
     #[store(12, default)]
     pub(crate) is_machine_mail: bool,
+    #[store(13, level = 7)]
+    pub(crate) has_received_personal_email: bool,
 }
 
 /// The parts of a whole email, or consecutive messages that are sent as one.
