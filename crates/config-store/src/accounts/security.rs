@@ -189,7 +189,7 @@ pub(crate) async fn revoke_links(rows: &dyn Rows, old: &Center, new: &Center) ->
 /// A name that is added again with another password hash is a new account, which inherits nothing. With the same
 /// hash, as after a rollback, the old password works again, so the second factor must stay.
 ///
-/// Call it after `new` is stored, so that an interruption can only leave a second factor or a binding in place.
+/// Call it after `new` is stored, so that an interruption can only leave a second factor or binding in place.
 pub(crate) async fn reset_reused_names(
     rows: &dyn Rows,
     access: &Access,
