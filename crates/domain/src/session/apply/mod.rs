@@ -11,6 +11,8 @@ mod messaging;
 mod park;
 mod routing;
 
+use std::collections::BTreeMap;
+
 use holdfast_base::types::Seq;
 
 use crate::session::event::{
@@ -53,12 +55,7 @@ impl Session {
             EventKind::Returned(party) => self.update_party(*party, |here| here.away = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
-            EventKind::UserdataChanged { set, removed } => {
-                let guess = self.guess_behind_rule_queue();
-                self.data.extend(set.iter().map(|(key, value)| (key.clone(), value.clone())));
-                self.data.retain(|key, _| !removed.contains(key));
-                self.drop_rule_queue_if_wrong(guess);
-            }
+            EventKind::UserdataChanged { set, removed } => self.apply_userdata(set, removed),
             EventKind::Step { step, state } => self.apply_step(event, step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
                 self.apply_requirements(event, queue, requirements.as_deref());
@@ -117,6 +114,13 @@ impl Session {
                 self.line.waiting = false;
             }
         }
+    }
+
+    fn apply_userdata(&mut self, set: &BTreeMap<String, String>, removed: &[String]) {
+        let guess = self.guess_behind_rule_queue();
+        self.data.extend(set.iter().map(|(key, value)| (key.clone(), value.clone())));
+        self.data.retain(|key, _| !removed.contains(key));
+        self.drop_rule_queue_if_wrong(guess);
     }
 
     fn apply_created(&mut self, event: &Event, init: &SessionInit) {
