@@ -1100,7 +1100,7 @@ var r8=class extends Error{}
 ;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):z(e)}
 var a8=e=>e instanceof r8?e.message:hi(e,i8)
 ,o8=4
-,s8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.running=Promise.resolve(),this.selectedAt=0,this.seen=new Map,this.rows=e
+,s8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.selectedAt=0,this.running=Promise.resolve(),this.seen=new Map,this.rows=e
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.restored=[],this.selected.value=[],this.isRunning||(this.total.value=0)
