@@ -97,6 +97,8 @@ def recording_errors(result: Result, build: str):
 def run(operation: Operation, nodes: Nodes, options: argparse.Namespace) -> Result:
     result, order = Result(operation.name, operation.kind), list(nodes.items())
     for node in nodes.values():
+        if node.process.poll() is not None:
+            sys.exit(f"a node has exited:\n{(node.directory / 'log').read_text()[-2000:]}")
         # Agents without a connection are signed out after a while.
         node.tokens.clear()
     for _ in range(options.bulk_rounds if operation.kind == Kind.BULK else options.rounds):

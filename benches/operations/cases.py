@@ -230,7 +230,7 @@ ACCOUNTS = [
     agent("PUT /v1/agents/me/notifications", {"quiet_hours": None}),
     agent("PUT /v1/agents/me/push", "{device}", by="signed_in"),
     agent("DELETE /v1/agents/me/push", by="signed_in", given="subscription"),
-    agent("POST /v1/agents/me/views", {"name": "Refunds", "filters": {"q": "{unique}"}}),
+    agent("POST /v1/agents/me/views", {"name": "Refunds", "filters": {"tag": "{unique}"}}),
     agent("GET /v1/agents/me/views", expect="Refunds", given="view"),
     agent("DELETE /v1/agents/me/views?name=Refunds", given="view"),
     lead("POST /v1/agents/{spare}/state", {"state": "not_ready", "reason": "meeting"}, given="signed_in"),

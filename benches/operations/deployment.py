@@ -16,7 +16,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import launcher
-from routes import DOCUMENTS, ROOT, success_statuses
+from routes import ROOT
 
 IS_CASSANDRA = bool(os.environ.get("HOLDFAST_CASSANDRA"))
 SECRET = "whsec_" + "A" * 32
@@ -93,11 +93,6 @@ class Deployment(launcher.Node):
         text += agent_table("agent", ["agent"], "pool") + agent_table("receiver", ["agent"], "offers")
         text += "".join(agent_table(next(self.spares), ["agent"], "sales") for _ in range(self.size.entries))
         self.call("/v1/config", text.encode(), admin, "ops", method="PUT", headers={"If-Match": "1"})
-        self.routes = {
-            route
-            for listener in DOCUMENTS
-            for route in success_statuses(listener, self.call("/openapi.json", listener=listener))
-        }
 
     def wait_until_indexed(self) -> None:
         def is_indexed() -> bool:

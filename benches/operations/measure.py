@@ -12,7 +12,7 @@ from deployment import Deployment, Failure
 from memory import Peak
 from relay import Relay
 from results import Sample
-from routes import ROOT, ROUTES, Case, Kind
+from routes import ROOT, SUCCESS_STATUSES, Case, Kind
 from scene import Scene
 
 DELAY_MS = 40
@@ -52,7 +52,10 @@ def request(case: Case, node: Deployment, during: contextlib.AbstractContextMana
             during = Peak(node.process)
         with during or contextlib.nullcontext():
             response = send()
-        status, start = case.status or ROUTES[case.route], response.content[:100_000].decode(errors="replace")
+        status, start = (
+            case.status or SUCCESS_STATUSES[case.route],
+            response.content[:100_000].decode(errors="replace"),
+        )
         if response.status != status or not re.search(case.expect, start):
             raise Failure(f"expected {status} {case.expect}, but got {response.status} {start[:400]}")
         if status == 201 and (created := json.loads(response.content).get("session")):
@@ -67,8 +70,6 @@ def measure(operation: Operation, node: Deployment, samples: int) -> list[Sample
             return [operation.measure(node)]
         case Page():
             return operation.measure(node)
-    if operation.route not in node.routes:
-        raise Failure("this build lacks the route")
     return [request(operation, node) for _ in range(1 if operation.kind == Kind.BULK else samples)]
 
 

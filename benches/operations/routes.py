@@ -19,20 +19,11 @@ class Kind(enum.StrEnum):
     PAGE = "page"
 
 
-def success_statuses(listener: str, document: dict) -> dict[Route, int]:
-    return {
-        (listener, method.upper(), path): int(min(operation["responses"]))
-        for path, item in document["paths"].items()
-        for method, operation in item.items()
-    }
-
-
-ROUTES = {
-    route: status
+SUCCESS_STATUSES: dict[Route, int] = {
+    (listener, method.upper(), path): int(min(operation["responses"]))
     for listener, name in DOCUMENTS.items()
-    for route, status in success_statuses(
-        listener, json.loads((ROOT / f"docs/openapi/{name}.json").read_text())
-    ).items()
+    for path, item in json.loads((ROOT / f"docs/openapi/{name}.json").read_text())["paths"].items()
+    for method, operation in item.items()
 }
 
 
@@ -67,11 +58,15 @@ class Case:
             parts = path.split("/")
             return len(parts) == len(segments) and all(a == b or "{" in a for a, b in zip(parts, segments))
 
-        paths = [route[2] for route in ROUTES if route[:2] == (self.listener, method) and matches(route[2])]
+        paths = [
+            route[2]
+            for route in SUCCESS_STATUSES
+            if route[:2] == (self.listener, method) and matches(route[2])
+        ]
         if not paths:
             raise LookupError(f"{self.name} is not a documented route")
         return self.listener, method, min(paths, key=lambda path: path.count("{"))
 
 
 def uncovered(cases: Iterable[Case]) -> list[str]:
-    return sorted(" ".join(route) for route in ROUTES.keys() - {case.route for case in cases})
+    return sorted(" ".join(route) for route in SUCCESS_STATUSES.keys() - {case.route for case in cases})

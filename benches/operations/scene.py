@@ -343,8 +343,9 @@ class Scene(contextlib.ExitStack):
 
     @fixture
     def signed_in(self) -> str:
-        self.callback(self.send, "staff", "POST /v1/sign-out", None, "signed_in")
-        return self.call("POST /v1/sign-in", "{credentials}", None)["token"]
+        token = self.call("POST /v1/sign-in", "{credentials}", None)["token"]
+        self.callback(self.node.send, "staff", "POST /v1/sign-out", None, token, {})
+        return token
 
     @fixture
     def new_password(self) -> str:
