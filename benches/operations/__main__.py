@@ -22,6 +22,7 @@ import os
 import re
 import sys
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests"))
@@ -85,7 +86,7 @@ def deploy(stack: contextlib.ExitStack, options: argparse.Namespace) -> Nodes:
 
 
 @contextlib.contextmanager
-def recording_errors(result: Result, build: str):
+def recording_errors(result: Result, build: str) -> Iterator[None]:
     try:
         yield
     except (Failure, OSError, http.client.HTTPException, LookupError) as error:
@@ -99,8 +100,6 @@ def run(operation: Operation, nodes: Nodes, options: argparse.Namespace) -> Resu
     for node in nodes.values():
         if node.process.poll() is not None:
             sys.exit(f"a node has exited:\n{(node.directory / 'log').read_text()[-2000:]}")
-        # Agents without a connection are signed out after a while.
-        node.tokens.clear()
     for _ in range(options.bulk_rounds if operation.kind == Kind.BULK else options.rounds):
         for (build, size), node in order:
             if build not in result.errors:
@@ -122,7 +121,6 @@ def count_round_trips(
         sys.exit("the node bypasses the relay; Cassandra must be one server on 127.0.0.1")
     for case, result in cases:
         if build not in result.errors:
-            node.tokens.clear()
             with recording_errors(result, build):
                 result.round_trips[build] = round_trips(case, node, relay)
                 progress(f"{result.round_trips[build]:5.1f} {case.name}")

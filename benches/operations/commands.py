@@ -19,7 +19,7 @@ type Target = tuple[dict[str, str], launcher.Node | None]
 
 
 def remote(node: launcher.Node) -> dict[str, str]:
-    return {"HOLDFAST_OPS_URL": node.addresses["ops"], "HOLDFAST_KEY": node.sign_in("sue", "commands")}
+    return {"HOLDFAST_OPS_URL": node.addresses["ops"], "HOLDFAST_KEY": launcher.KEY}
 
 
 @contextlib.contextmanager
@@ -29,8 +29,8 @@ def running(node: Deployment, _: Path) -> Iterator[Target]:
 
 @contextlib.contextmanager
 def empty(node: Deployment, _: Path) -> Iterator[Target]:
-    """A new node with the sample data's configuration."""
-    with launcher.Node([node.binary], None, new_store(node.binary), center=node.sample_center) as target:
+    """A new node with the same configuration."""
+    with launcher.Node([node.binary], None, new_store(node.binary), center=node.center) as target:
         yield remote(target), target
 
 
@@ -59,9 +59,7 @@ class Command:
     @property
     def name(self) -> str:
         words = re.split(r" (?:--|inputs|{)", self.line)[0]
-        return f"holdfast {words}" + (
-            f", after {' '.join(self.after.line.split()[:2])}" if self.after else ""
-        )
+        return f"holdfast {words}" + (f", after {self.after.name}" if self.after else "")
 
     def measure(self, node: Deployment) -> Sample:
         with tempfile.TemporaryDirectory() as name, contextlib.ExitStack() as stack:
@@ -117,6 +115,6 @@ COMMANDS = [
     Command("store verify"),
     Command("store backup end", after=Command("store backup begin")),
     COPY,
-    Command("store restore", "", stopped, COPY),
+    Command("store restore --without-log", "", stopped, COPY),
     *([] if IS_CASSANDRA else [Command("store compact", "", stopped, COPY)]),
 ]

@@ -61,7 +61,9 @@ def populate(node: Deployment) -> None:
     write_inputs(node)
     scene = Scene(node)
     file = scene.call("POST /v1/response-files", "{text}", listener="ops")
-    scene.library = f'files = {{ "terms.txt" = "{file}" }}\n[response.terms]\ntext = "Terms"\nfile = "terms.txt"\n'
+    scene.library = (
+        f'files = {{ "terms.txt" = "{file}" }}\n[response.terms]\ntext = "Terms"\nfile = "terms.txt"\n'
+    )
     scene.call("PUT /v1/responses", "{library}", listener="ops", match="responses_version")
     for line in (
         "import contacts contacts.csv",

@@ -21,6 +21,7 @@ from routes import ROOT
 IS_CASSANDRA = bool(os.environ.get("HOLDFAST_CASSANDRA"))
 SECRET = "whsec_" + "A" * 32
 TIMEOUT_S = 1800
+SIGN_IN_REUSED_S = 15
 SETTINGS = {"HOLDFAST_CREATE__PER_NODE": "0"}
 UPGRADE = {"Connection": "upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13"}
 UPGRADE["Sec-WebSocket-Key"] = "A" * 22 + "=="
@@ -65,7 +66,7 @@ class Deployment(launcher.Node):
         self.end = datetime.now(UTC).replace(hour=0, minute=0, second=0, microsecond=0)
         self.end -= timedelta(minutes=self.random.randrange(7 * 24 * 60))
         self.begin = self.end - timedelta(days=days + 1)
-        self.shared, self.tokens, self.passwords, self.records = {}, {}, {}, []
+        self.shared, self.passwords, self.records = {}, {}, []
         self.spares = itertools.cycle(f"spare{number}" for number in range(size.entries))
         self.store = new_store(binary)
         flags = ["--sample-data", f"--sample-conversations={size.conversations}", f"--sample-days={days}"]
@@ -75,24 +76,26 @@ class Deployment(launcher.Node):
 
     def start(self) -> None:
         super().start()
-        self.reconnect()
+        self.signed_in_at = 0.0
+        self.refresh()
 
-    def reconnect(self) -> None:
-        """The node closes idle connections."""
+    def refresh(self) -> None:
+        """The node closes idle connections, and signs out agents who have none."""
         self.connections = threading.local()
+        if time.monotonic() - self.signed_in_at > SIGN_IN_REUSED_S:
+            self.tokens, self.signed_in_at = {}, time.monotonic()
 
     def configure(self) -> None:
-        admin, values = (
-            self.sign_in("sue"),
-            self.mocks | {"secret": SECRET, "key_sha256": launcher.KEY_SHA256},
-        )
-        self.sample_center = self.call("/v1/config", None, admin, "ops").decode()
-        text = self.sample_center.replace("[accounts]\n", "[accounts]\nstaff_push = true\n")
+        admin = self.sign_in("sue")
+        values = self.mocks | {"secret": SECRET, "key_sha256": launcher.KEY_SHA256}
+        text = self.call("/v1/config", None, admin, "ops").decode()
+        text = text.replace("[accounts]\n", "[accounts]\nstaff_push = true\n")
         text += string.Template(Path(__file__).with_name("center.toml").read_text()).substitute(values)
         text += agent_table("lead", ["agent", "supervisor", "admin"], "pool")
         text += agent_table("agent", ["agent"], "pool") + agent_table("receiver", ["agent"], "offers")
         text += "".join(agent_table(next(self.spares), ["agent"], "sales") for _ in range(self.size.entries))
         self.call("/v1/config", text.encode(), admin, "ops", method="PUT", headers={"If-Match": "1"})
+        self.center = text
 
     def wait_until_indexed(self) -> None:
         def is_indexed() -> bool:

@@ -64,7 +64,7 @@ def request(case: Case, node: Deployment, during: contextlib.AbstractContextMana
 
 
 def measure(operation: Operation, node: Deployment, samples: int) -> list[Sample]:
-    node.reconnect()
+    node.refresh()
     match operation:
         case Command():
             return [operation.measure(node)]
@@ -75,7 +75,7 @@ def measure(operation: Operation, node: Deployment, samples: int) -> list[Sample
 
 def round_trips(case: Case, node: Deployment, relay: Relay) -> float:
     """The node must reach its store through the relay."""
-    node.reconnect()
+    node.refresh()
     plain = median(request(case, node).ms for _ in range(DELAYED_SAMPLES))
     delayed = median(request(case, node, relay.delaying(DELAY_MS)).ms for _ in range(DELAYED_SAMPLES))
     return max(0, delayed - plain) / DELAY_MS

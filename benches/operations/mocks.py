@@ -22,6 +22,7 @@ IMAP_DATA = {
     b"SEARCH": b"* SEARCH 1\r\n",
     b"FETCH": FETCHED % (len(EMAIL), len(EMAIL), EMAIL),
 }
+SMTP_REPLIES = {b"EHLO": b"250-mock\r\n250 AUTH PLAIN\r\n", b"AUTH": b"235 ok\r\n"}
 texts_by_recipient: dict[str, str] = {}
 pending_turns: list[str] = []
 
@@ -64,7 +65,7 @@ class Smtp(socketserver.StreamRequestHandler):
                     message = email.message_from_bytes(content, policy=email.policy.default)
                     recipient = message["To"].addresses[0].addr_spec
                     texts_by_recipient[recipient] = message.get_body(["plain"]).get_content()
-                self.wfile.write(b"250 ok\r\n")
+                self.wfile.write(SMTP_REPLIES.get(line[:4], b"250 ok\r\n"))
 
 
 @contextlib.contextmanager

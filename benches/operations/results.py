@@ -2,6 +2,7 @@
 
 import math
 from collections import defaultdict
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from statistics import median
 from typing import NamedTuple
@@ -67,12 +68,12 @@ def paired_ratios(numerators: Rounds, denominators: Rounds) -> dict[str, float]:
 
 
 def verdicts(summaries: list[dict], is_cassandra: bool) -> dict[str, list[str]]:
-    """The violations of each limit that applies to the store."""
+    """The violations of each limit that applies to the store and to a measured operation."""
 
-    def above(limit: float, value, *kinds: Kind) -> list[str]:
+    def above(limit: float, value: Callable[[dict], float], *kinds: Kind) -> list[str] | None:
         measured = [it for it in summaries if it["kind"] in kinds and "current" in it]
         values = sorted(((value(it["current"]), it["name"]) for it in measured), reverse=True)
-        return [f"{value:.1f}  {name}" for value, name in values if value > limit]
+        return [f"{value:.1f}  {name}" for value, name in values if value > limit] if values else None
 
     def growth(build: dict) -> float:
         return build["growth"]["median"]
@@ -91,7 +92,7 @@ def verdicts(summaries: list[dict], is_cassandra: bool) -> dict[str, list[str]]:
         found[limit] = above(
             P95_MAX_MS, lambda it: max(it[size]["p95_ms"] for size in SIZES), Kind.INTERACTIVE
         )
-    return found | {
+    found |= {
         f"Routes and pages take at most {GROWTH_MAX} times as long at ten times the data": above(
             GROWTH_MAX, growth, Kind.INTERACTIVE, Kind.HASHING, Kind.PAGE
         ),
@@ -100,6 +101,7 @@ def verdicts(summaries: list[dict], is_cassandra: bool) -> dict[str, list[str]]:
         ),
         "Bulk operations need constant memory (excess in MiB)": above(0, excess_mib, Kind.BULK),
     }
+    return {limit: violations for limit, violations in found.items() if violations is not None}
 
 
 def row(summary: dict) -> str:

@@ -109,7 +109,14 @@ class Scene(contextlib.ExitStack):
     def send(self, *request: Any) -> Response:
         return self.prepare(*request)()
 
-    def call(self, line: str, body: Any = None, by="key", listener="staff", match=None) -> Any:
+    def call(
+        self,
+        line: str,
+        body: Any = None,
+        by: str | None = "key",
+        listener: str = "staff",
+        match: str | None = None,
+    ) -> Any:
         response = self.send(listener, line, body, by, match)
         if response.status >= 300:
             raise Failure(f"preparing {line}: {response.status} {response.content[:400]}")
