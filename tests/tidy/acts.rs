@@ -5,12 +5,12 @@ use holdfast_api::acts::ACTS;
 use super::tree::{File, Tree, expect_none};
 
 const SERVER_ONLY_ACTS: [&str; 7] = [
-    "Answer",
     "Assign",
     "AttachmentFailed",
     "AttachmentStored",
     "ReceiveChannelEvent",
     "RecordDelivery",
+    "StepResponse",
     "StopForErasure",
 ];
 
@@ -46,7 +46,7 @@ fn check(tree: &Tree) -> Vec<String> {
     for variant in variants(tree) {
         if !SERVER_ONLY_ACTS.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
             findings.push(format!(
-                "Act::{variant}: add it to ACTS in crates/api/src/acts, or list it as INTERNAL"
+                "Act::{variant}: add it to ACTS in crates/api/src/acts, or to SERVER_ONLY_ACTS"
             ));
         }
         if !tests.iter().any(|file| mentions(file, variant)) {

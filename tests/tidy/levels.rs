@@ -21,7 +21,7 @@ const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[
     ("Link 9", "release 0.6.0 ignores it"),
     ("Head 140", "release 0.6.0 ignores it"),
     ("TagPriority", "only a field of level 7 holds it"),
-    ("Identified 8", "release 0.6.0 ignores it"),
+    ("ContactIdentified 8", "release 0.6.0 ignores it"),
     ("StoreStatus 12", "release 0.6.0 ignores it, and only metrics depend on it"),
     ("DrillVerdict", "only that field holds it"),
     ("EmailTrace", "its partitions are new, so no older release reads it"),
@@ -183,7 +183,7 @@ fn obsolete_levels_are_found() {
         "#[store(2, level = N)]",
         "#[key(Flag, level = N)]",
         "const ROW_LEVEL: u32 = N;",
-        "if rules.has_level(N) {",
+        "if rules.has_storage_level(N) {",
         "if center.level < N {",
     ] {
         let found = |level: u32| {

@@ -44,7 +44,9 @@ fn check(tree: &Tree) -> Vec<String> {
     let unknown = files.flat_map(|file| variable_names(&file.text).map(move |name| (file, name)));
     let unknown = unknown.filter(|(_, name)| !known(name));
     unknown
-        .map(|(file, name)| format!("{}: {name} is not in KEYS or OTHERS (src/settings)", file.path))
+        .map(|(file, name)| {
+            format!("{}: {name} is not in KEYS or NON_SETTING_VARIABLES (src/settings)", file.path)
+        })
         .collect()
 }
 

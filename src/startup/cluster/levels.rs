@@ -25,7 +25,7 @@ impl LevelRaiser {
             runtime,
             cluster,
             is_proposing: AtomicBool::new(false),
-            store_level: AtomicU32::new(LEVEL_MIN),
+            store_level: AtomicU32::new(FIRST),
         })
     }
 
@@ -73,7 +73,7 @@ impl LevelRaiser {
 }
 
 /// The minimum level of a map that has nodes.
-const LEVEL_MIN: u32 = 1;
+const FIRST: u32 = 1;
 
 /// The level to raise the map to: the store's level, capped at the highest level that all nodes support.
 /// Returns `None` if the map has already reached it.

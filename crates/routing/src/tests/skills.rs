@@ -17,11 +17,11 @@ fn an_agent_needs_the_unit_and_the_levels_and_the_reasons_say_so() {
          3 s1 seeks q tier 0:q:tax=5
          3 s2 seeks q tier 0:q:law=3
          3 match => nothing
-         3 why s2 => 1 OtherUnit, 1 Skills, 1 NotReady
+         3 why s2 => 1 OtherUnit, 1 LacksSkills, 1 NotReady
          4 dan has q free 1 idle 4
          5 eve has q free 1 idle 5
          9 match => s2 dan
-         9 chose dan => tier 1 in q, 1 ahead, 2 eligible, idle 5, law=3, then eve, ann Skills, bob OtherUnit, cat NotReady",
+         9 chose dan => tier 1 in q, 1 ahead, 2 eligible, idle 5, law=3, then eve, ann LacksSkills, bob OtherUnit, cat NotReady",
     );
 }
 

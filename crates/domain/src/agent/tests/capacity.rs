@@ -12,7 +12,7 @@ fn a_reservation_goes_from_reserved_to_free() {
     assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
     assert_eq!(play.command(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     play.at(9);
-    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, BySession) -> done Release");
     assert_eq!(play.pending_effects(), "announce free 1 idle since 9");
 }
 
@@ -50,7 +50,7 @@ fn a_duplicate_reservation_is_idempotent() {
     play.ask(AgentAct::SetReady { ready: false, reason: None });
     assert_eq!(play.reserve(1, 1), "-> reserved", "the reservation stays when the agent is not ready");
     play.command(1, ReservationCommand::Release);
-    assert_eq!(play.reserve(1, 1), "refused: Over");
+    assert_eq!(play.reserve(1, 1), "refused: Released");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
         "-> tell gave up 2",
         "its capacity was reserved for another session"
     );
-    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
+    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, BySession) -> done Release");
     assert_eq!(play.command(2, ReservationCommand::Engage), "-> tell gave up 2", "the release is final");
     assert_eq!(play.command(77, ReservationCommand::Engage), "-> tell gave up 77", "an unknown reservation");
     assert_eq!(play.day.reservations().len(), 1);
@@ -182,5 +182,5 @@ fn only_the_last_finished_reservations_are_remembered() {
         play.day.to_checkpoint().past_reservations.len(),
         holdfast_base::limits::AGENT_PAST_RESERVATIONS_MAX
     );
-    assert_eq!(play.reserve(2, 1), "refused: Over");
+    assert_eq!(play.reserve(2, 1), "refused: Released");
 }

@@ -30,7 +30,7 @@ fn consecutive_missed_offers_make_the_agent_not_ready() {
     play.reserve(2, 1);
     play.command(2, ReservationCommand::Release);
     assert_eq!(play.day.readiness(), (true, None), "a decline neither counts nor resets");
-    assert_eq!(miss(&mut play, 3), "Released(3, Session) NotReady -> done Release");
+    assert_eq!(miss(&mut play, 3), "Released(3, BySession) NotReady -> done Release");
     assert_eq!(play.day.readiness(), (false, Some("no_answer")));
 }
 

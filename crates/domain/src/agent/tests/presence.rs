@@ -73,11 +73,11 @@ fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
     assert_eq!(play.pending_effects(), "tell gave up 1, tell gave up 2, tell left 3, gone");
     assert_eq!(play.replied(1, ReservationReply::Acknowledged), "", "a release will follow");
     assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
-    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
+    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, BySession) -> done Release");
     assert_eq!(play.pending_effects(), "tell left 3, gone");
     assert_eq!(
         play.command(3, ReservationCommand::Release),
-        "Released(3, Session) Ended(held 0) -> done Release"
+        "Released(3, BySession) Ended(held 0) -> done Release"
     );
     assert_eq!(play.command(3, ReservationCommand::Release), "refused: Ended");
 }
@@ -142,7 +142,7 @@ fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
         play.write(None, what);
     }
     assert_eq!(play.pending_effects(), "rarely ask holds 1, announce free 2 idle since 86400");
-    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, BySession) -> done Release");
 }
 
 #[test]

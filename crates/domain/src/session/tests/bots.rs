@@ -82,7 +82,7 @@ fn a_bot_replies_to_each_message_and_then_hands_the_customer_over() {
          0:06 2 : re: one
          0:06 2 Read(Seq(11))
          0:06 2 : re: two
-         0:06 2 left 2 Own
+         0:06 2 left 2 Requested
          0:06 - joined 3 Bot Robin
          0:06 - queued support 0 since 0:06",
     );

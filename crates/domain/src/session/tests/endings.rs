@@ -34,8 +34,8 @@ fn an_absent_customer_leaves() {
          10:00 eve leaves",
         "0:25 - away 1
          5:05 - left 1 Absent
-         10:00 2 left 2 Own
-         10:00 - closed Empty",
+         10:00 2 left 2 Requested
+         10:00 - closed NoPartiesLeft",
     );
 }
 
@@ -47,7 +47,7 @@ fn an_absent_agent_leaves() {
          6:00 clock",
         "0:25 - away 2
          5:05 - left 2 Absent
-         5:05 - concluded eve Left [Staff]
+         5:05 - concluded eve AgentLeft [Staff]
          5:05 - joined 3 Flow Service
          5:05 3 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          5:05 - queued support 0 since 0:00",
@@ -61,8 +61,8 @@ fn the_agent_leaves() {
         "1:00 eve leaves
          1:05 eve reserved
          1:06 eve accepts",
-        "1:00 2 left 2 Own
-         1:00 - concluded eve Left [Staff]
+        "1:00 2 left 2 Requested
+         1:00 - concluded eve AgentLeft [Staff]
          1:00 - joined 3 Flow Service
          1:00 3 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          1:00 - queued support 0 since 0:00
@@ -80,13 +80,13 @@ fn agent_signs_out() {
         "1:00 eve signs out
          1:01 eve signs out
          1:05 adam reserved",
-        "1:00 2 left 2 Own
-         1:00 - concluded eve Left [Staff]
+        "1:00 2 left 2 Requested
+         1:00 - concluded eve AgentLeft [Staff]
          1:00 - joined 3 Flow Service
          1:00 3 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          1:00 - queued support 0 since 0:00
          1:05 - offered adam until 1:25 [Staff]
-         1:00 told Noted
+         1:00 told Acknowledged
          1:01 told NotHeld
          1:05 told Held",
     );
@@ -101,9 +101,9 @@ fn agent_signs_out_after_the_chat() {
          1:01 eve signs out
          2:00 eve concludes solved
          2:01 journals answer",
-        "1:00 1 closed Asked
-         1:00 - left 1 Closed
-         1:00 - left 2 Closed
+        "1:00 1 closed Requested
+         1:00 - left 1 ChatClosed
+         1:00 - left 2 ChatClosed
          2:00 eve filed solved [Staff]
          2:00 eve concluded eve Done [Staff]
          2:01 - stopped Done [Staff]",
@@ -116,7 +116,7 @@ fn leaving_with_keep() {
         StartState::Served,
         "0:10 customer leaves
          1:00 clock",
-        "0:10 1 left 1 Own",
+        "0:10 1 left 1 Requested",
     );
 }
 
@@ -127,9 +127,9 @@ fn leaving_with_close_if_no_agent_while_an_agent_is_present() {
         StartState::Served,
         "0:10 customer leaves unserved
          0:20 eve leaves",
-        "0:10 1 left 1 Own
-         0:20 2 left 2 Own
-         0:20 - closed Empty",
+        "0:10 1 left 1 Requested
+         0:20 2 left 2 Requested
+         0:20 - closed NoPartiesLeft",
     );
 }
 
@@ -138,7 +138,7 @@ fn leaving_with_close_if_no_agent_while_none_is_present() {
     check(
         StartState::Waiting,
         "0:10 customer leaves unserved",
-        "0:10 1 left 1 Own
+        "0:10 1 left 1 Requested
          0:10 - closed AfterLeave
          0:10 - stopped Done [Staff]",
     );
@@ -149,9 +149,9 @@ fn leaving_with_close() {
     check(
         StartState::Served,
         "0:10 customer leaves closing",
-        "0:10 1 left 1 Own
+        "0:10 1 left 1 Requested
          0:10 - closed AfterLeave
-         0:10 - left 2 Closed",
+         0:10 - left 2 ChatClosed",
     );
 }
 
@@ -163,8 +163,8 @@ fn empty_when_the_waiting_customer_leaves() {
          0:10 customer leaves
          0:11 journals answer",
         "0:01 - offered eve until 0:21 [Staff]
-         0:10 1 left 1 Own
-         0:10 - closed Empty
+         0:10 1 left 1 Requested
+         0:10 - closed NoPartiesLeft
          0:10 - offer ended Withdrawn [Staff]
          0:11 - stopped Done [Staff]
          0:01 told Held",
@@ -179,10 +179,10 @@ fn a_coach_and_a_silent_supervisor_do_not_keep_the_chat_open() {
          0:20 customer leaves
          0:30 eve leaves",
         "0:10 sam joined 3 Supervisor SAM [Supervisors]
-         0:20 1 left 1 Own
-         0:30 2 left 2 Own
-         0:30 - closed Empty
-         0:30 - left 3 Closed [Supervisors]",
+         0:20 1 left 1 Requested
+         0:30 2 left 2 Requested
+         0:30 - closed NoPartiesLeft
+         0:30 - left 3 ChatClosed [Supervisors]",
     );
 }
 
@@ -198,8 +198,8 @@ fn longest_wait() {
          30:00 - joined 2 Flow Service
          30:00 2 : We are sorry: no agent became free in time. Please try again later.
          30:00 - closed LongestWait
-         30:00 - left 1 Closed
-         30:00 - left 2 Closed
+         30:00 - left 1 ChatClosed
+         30:00 - left 2 ChatClosed
          29:50 told Held",
     );
 }
@@ -215,8 +215,8 @@ fn longest_wait_lets_an_open_offer_expire() {
          30:10 - joined 2 Flow Service
          30:10 2 : We are sorry: no agent became free in time. Please try again later.
          30:10 - closed LongestWait
-         30:10 - left 1 Closed
-         30:10 - left 2 Closed
+         30:10 - left 1 ChatClosed
+         30:10 - left 2 ChatClosed
          29:50 told Held",
     );
 }
@@ -233,15 +233,15 @@ fn longest_wait_counts_from_the_last_time_without_an_agent() {
         "10:00 2 : a
          19:00 2 : b
          28:00 1 : c
-         37:00 2 left 2 Own
-         37:00 - concluded eve Left [Staff]
+         37:00 2 left 2 Requested
+         37:00 - concluded eve AgentLeft [Staff]
          37:00 - joined 3 Flow Service
          37:00 3 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          37:00 - queued support 0 since 0:00
          1:07:00 3 : We are sorry: no agent became free in time. Please try again later.
          1:07:00 - closed LongestWait
-         1:07:00 - left 1 Closed
-         1:07:00 - left 3 Closed",
+         1:07:00 - left 1 ChatClosed
+         1:07:00 - left 3 ChatClosed",
     );
 }
 
@@ -322,9 +322,9 @@ fn closed_on_request() {
         "1:00 customer closes
          1:01 customer closes
          1:02 customer says too late",
-        "1:00 1 closed Asked
-         1:00 - left 1 Closed
-         1:00 - left 2 Closed
+        "1:00 1 closed Requested
+         1:00 - left 1 ChatClosed
+         1:00 - left 2 ChatClosed
          1:02 refused: the chat is closed",
     );
 }
@@ -339,9 +339,9 @@ fn concluded() {
         "1:00 2 filed solved [Staff]
          1:00 2 note all fine [Staff]
          1:00 2 concluded eve Done [Staff]
-         1:00 2 closed Asked
-         1:00 - left 1 Closed
-         1:00 - left 2 Closed
+         1:00 2 closed Requested
+         1:00 - left 1 ChatClosed
+         1:00 - left 2 ChatClosed
          1:01 - stopped Done [Staff]
          1:02 refused: the interaction is over",
     );
@@ -355,9 +355,9 @@ fn wrap_up() {
          1:10 eve notes called back
          1:11 eve concludes solved
          1:12 journals answer",
-        "1:00 1 left 1 Own
+        "1:00 1 left 1 Requested
          1:00 - closed AfterLeave
-         1:00 - left 2 Closed
+         1:00 - left 2 ChatClosed
          1:10 eve note called back [Staff]
          1:11 eve filed solved [Staff]
          1:11 eve concluded eve Done [Staff]
@@ -371,10 +371,10 @@ fn wrap_up_max() {
         StartState::Served,
         "1:00 customer closes
          20:00 journals answer",
-        "1:00 1 closed Asked
-         1:00 - left 1 Closed
-         1:00 - left 2 Closed
-         11:00 - concluded eve TooLong [Staff]
+        "1:00 1 closed Requested
+         1:00 - left 1 ChatClosed
+         1:00 - left 2 ChatClosed
+         11:00 - concluded eve TimedOut [Staff]
          20:00 - stopped Done [Staff]",
     );
 }
@@ -386,11 +386,11 @@ fn post_max() {
         "1:00 customer closes
          2:00 eve concludes
          24:03:00 clock",
-        "1:00 1 closed Asked
-         1:00 - left 1 Closed
-         1:00 - left 2 Closed
+        "1:00 1 closed Requested
+         1:00 - left 1 ChatClosed
+         1:00 - left 2 ChatClosed
          2:00 eve concluded eve Done [Staff]
-         24:02:00 - stopped TooLong [Staff]",
+         24:02:00 - stopped TimedOut [Staff]",
     );
 }
 
@@ -418,8 +418,8 @@ fn deadlines_survive_a_restart() {
          30:00 - joined 2 Flow Service
          30:00 2 : We are sorry: no agent became free in time. Please try again later.
          30:00 - closed LongestWait
-         30:00 - left 1 Closed
-         30:00 - left 2 Closed
+         30:00 - left 1 ChatClosed
+         30:00 - left 2 ChatClosed
          29:30 told Held",
     );
 }

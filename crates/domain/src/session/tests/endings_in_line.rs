@@ -20,8 +20,8 @@ fn flow_closed_hours() {
          0:00 - joined 2 Flow Service
          0:00 2 : We are closed at the moment. Please come back during our opening hours.
          0:00 - closed Flow
-         0:00 - left 1 Closed
-         0:00 - left 2 Closed
+         0:00 - left 1 ChatClosed
+         0:00 - left 2 ChatClosed
          0:00 - stopped Done [Staff]",
     );
 }
@@ -60,8 +60,8 @@ fn queued_customers_are_released_at_closing_time() {
          1:06 - joined 2 Flow Service
          1:06 2 : We are closed at the moment. Please come back during our opening hours.
          1:06 - closed Flow
-         1:06 - left 1 Closed
-         1:06 - left 2 Closed
+         1:06 - left 1 ChatClosed
+         1:06 - left 2 ChatClosed
          0:50 told Held",
     );
 }
@@ -105,8 +105,8 @@ fn flow_full_queue() {
          0:00 - joined 2 Flow Service
          0:00 2 : All lines are busy and the queue is full. Please try again later.
          0:00 - closed Flow
-         0:00 - left 1 Closed
-         0:00 - left 2 Closed
+         0:00 - left 1 ChatClosed
+         0:00 - left 2 ChatClosed
          0:00 - stopped Done [Staff]",
     );
 }

@@ -59,7 +59,7 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
          0:12 3 note watch [Supervisors]
          0:34 - away 3 [Supervisors]
          0:40 - back 3 [Supervisors]
-         0:41 3 left 3 Own [Supervisors]",
+         0:41 3 left 3 Requested [Supervisors]",
     );
     assert_eq!(play.output, "0:13 refused: there is no such party in this session\n");
 }

@@ -53,7 +53,7 @@ fn an_offer_ends_when_the_agents_journal_gives_it_up() {
         "0:01 - offered eve until 0:21 [Staff]
          0:02 - offer ended AgentGone [Staff]
          0:01 told Held
-         0:02 told Noted
+         0:02 told Acknowledged
          0:03 refused: there is no such offer, or it has ended
          0:03 told NotHeld",
     );
@@ -69,13 +69,13 @@ fn the_customer_is_requeued_when_an_assignment_is_given_up() {
         "0:01 - offered eve until 0:21 [Staff]
          0:02 eve assigned eve [Staff]
          0:02 eve joined 2 Agent EVE
-         0:10 - concluded eve Left [Staff]
+         0:10 - concluded eve AgentLeft [Staff]
          0:10 - left 2 Absent
          0:10 - joined 3 Flow Service
          0:10 3 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          0:10 - queued support 0 since 0:00
          0:01 told Held
-         0:10 told Noted",
+         0:10 told Acknowledged",
     );
 }
 
@@ -197,11 +197,11 @@ fn a_supervisor_who_stays_keeps_the_chat_open() {
         "0:10 sam joined 3 Supervisor SAM
          0:20 2 filed solved [Staff]
          0:20 2 concluded eve Done [Staff]
-         0:20 2 left 2 Own
+         0:20 2 left 2 Requested
          0:30 3 : I take over
-         0:40 3 closed Asked
-         0:40 - left 1 Closed
-         0:40 - left 3 Closed
+         0:40 3 closed Requested
+         0:40 - left 1 ChatClosed
+         0:40 - left 3 ChatClosed
          0:41 - stopped Done [Staff]",
     );
 }
@@ -220,9 +220,9 @@ fn an_agent_creates_and_serves_without_an_offer() {
          0:10 crm joined 2 Customer Ann
          0:20 2 : thanks
          0:30 1 filed solved [Staff]
-         0:30 1 closed Asked
-         0:30 - left 1 Closed
-         0:30 - left 2 Closed
+         0:30 1 closed Requested
+         0:30 - left 1 ChatClosed
+         0:30 - left 2 ChatClosed
          0:30 - stopped Done [Staff]",
     );
 }
@@ -235,11 +235,11 @@ fn the_disposition_can_be_set_after_the_customer_has_left() {
          1:05 eve files solved
          1:06 eve concludes
          1:07 journals answer",
-        "1:00 1 left 1 Own
+        "1:00 1 left 1 Requested
          1:05 2 filed solved [Staff]
          1:06 2 concluded eve Done [Staff]
-         1:06 2 closed Asked
-         1:06 - left 2 Closed
+         1:06 2 closed Requested
+         1:06 - left 2 ChatClosed
          1:07 - stopped Done [Staff]",
     );
 }
@@ -317,7 +317,7 @@ fn a_coach_who_accepts_the_offer_becomes_visible() {
         "0:01 - offered eve until 0:21 [Staff]
          0:01 crm joined 2 Agent Eve [Staff]
          0:02 2 assigned eve [Staff]
-         0:02 2 left 2 Own [Staff]
+         0:02 2 left 2 Requested [Staff]
          0:02 eve joined 3 Agent EVE
          0:03 3 : hello
          0:01 told Held",

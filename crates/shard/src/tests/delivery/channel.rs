@@ -310,7 +310,7 @@ fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
         world.wait_for_outcomes(&node, id, 1, 0).await;
         assert_eq!(
             world.wait_for_outcomes(&node, id, 3, 2_000).await,
-            ["Retrying Credentials", "Failed Expired", "Sent"]
+            ["Retrying BadCredentials", "Failed Expired", "Sent"]
         );
         reply(&node, id, "orphan").await;
         world.wait_for_outcomes(&node, id, 4, 0).await;

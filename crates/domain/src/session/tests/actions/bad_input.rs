@@ -98,7 +98,7 @@ fn a_result_is_masked_and_then_cut_and_only_the_worker_reports_it() {
     let result = format!("\0{} 4111111111111111 and more", "é".repeat(RESULT_BYTES_MAX / 2 - 6));
     let (.., stored) = play.report(CallOutcome::Ok, &result).last_action_end();
     assert!(stored.len() == RESULT_BYTES_MAX && stored.starts_with('é') && !stored.contains("41111111"));
-    assert!(play.transcript().contains("is_cut: true"));
+    assert!(play.transcript().contains("is_truncated: true"));
     let last = play.session.seq();
     assert_eq!((play.send_action_command("system", report).as_str(), play.session.seq()), ("", last));
 }

@@ -53,7 +53,7 @@ fn a_consultant_writes_only_to_staff() {
          0:11 adam consult accepted adam [Staff]
          0:11 adam joined 3 Agent ADAM [Staff]
          0:12 3 : refund it [Staff]
-         0:13 3 left 3 Own [Staff]
+         0:13 3 left 3 Requested [Staff]
          0:13 - consult ended Left [Staff]
          0:10 told Held
          0:12 typing 3 Staff true Some("hm")
@@ -107,12 +107,12 @@ fn a_named_invitation_ends_with_its_offer() {
         ("0:11 eve dismisses", "0:11 eve consult ended Cancelled [Staff]"),
         (
             "0:11 adam unavailable",
-            "0:11 - consult offer ended AgentGone [Staff]\n0:11 - consult ended Unavailable [Staff]\n0:11 told Noted",
+            "0:11 - consult offer ended AgentGone [Staff]\n0:11 - consult ended Unavailable [Staff]\n0:11 told Acknowledged",
         ),
     ] {
         assert_eq!(releasing_agents(&check_after_setup(offered, script, expected)), ["adam"], "{script}");
     }
-    let rejected = "0:11 - consult ended Unavailable [Staff]\n0:11 told Noted";
+    let rejected = "0:11 - consult ended Unavailable [Staff]\n0:11 told Acknowledged";
     check_after_setup("0:10 eve consults adam", "0:11 adam unavailable", rejected);
     check_after_setup("0:10 eve consults adam", "1:00 clock", "0:30 - consult ended TimedOut [Staff]");
 }
@@ -179,7 +179,7 @@ fn a_conversation_has_four_consults_and_a_consultant_can_still_be_added_to_a_con
          0:13 - consult offered adam until 0:33 [Staff]
          0:14 adam consult accepted adam [Staff]
          0:14 adam consult ended Replaced [Staff]
-         0:14 adam left 3 Own [Staff]
+         0:14 adam left 3 Requested [Staff]
          0:14 adam joined 4 Agent ADAM
          0:13 refused: consults is over its limit of 4
          0:13 told Held"#,
@@ -201,12 +201,15 @@ fn an_invitee_must_be_a_person_of_the_unit() {
 
 #[test]
 fn a_colleague_ends_only_their_own_part() {
-    let left = "0:20 3 left 3 Own\n0:20 - consult ended Left [Staff]";
+    let left = "0:20 3 left 3 Requested\n0:20 - consult ended Left [Staff]";
     for (script, expected) in [
         ("0:20 adam leaves closing", left),
         ("0:20 adam concludes", left),
-        ("0:20 adam dismisses", "0:20 adam consult ended Left [Staff]\n0:20 - left 3 Own"),
-        ("0:20 adam quits", "0:20 - consult ended Left [Staff]\n0:20 - left 3 Own\n0:20 told Noted"),
+        ("0:20 adam dismisses", "0:20 adam consult ended Left [Staff]\n0:20 - left 3 Requested"),
+        (
+            "0:20 adam quits",
+            "0:20 - consult ended Left [Staff]\n0:20 - left 3 Requested\n0:20 told Acknowledged",
+        ),
         ("0:20 eve dismisses", "0:20 eve consult ended Cancelled [Staff]\n0:20 - left 3 Removed"),
     ] {
         let play = check_after_setup(CONFERRING, script, expected);
@@ -235,8 +238,8 @@ fn a_consultant_does_not_serve_the_customer() {
     let play = check_after_setup(
         CONSULTING,
         "0:20 eve leaves",
-        "0:20 2 left 2 Own
-         0:20 - concluded eve Left [Staff]
+        "0:20 2 left 2 Requested
+         0:20 - concluded eve AgentLeft [Staff]
          0:20 - consult ended Withdrawn [Staff]
          0:20 - left 3 Removed [Staff]
          0:20 - joined 4 Flow Service
@@ -284,7 +287,7 @@ fn the_longest_present_conference_participant_is_promoted() {
         setup,
         "0:20 eve concludes",
         "0:20 2 concluded eve Done [Staff]
-         0:20 2 left 2 Own
+         0:20 2 left 2 Requested
          0:20 - consult ended Withdrawn [Staff]
          0:20 - left 5 Removed [Staff]
          0:20 - assigned adam Promoted [Staff]

@@ -37,7 +37,7 @@ fn an_unanswered_customer_is_requeued() {
              9:30 2 : any idea? [Staff]
              10:02 - missed Idle [Staff]
              10:02 - left 2 Removed
-             10:02 - concluded eve Left [Staff]
+             10:02 - concluded eve AgentLeft [Staff]
              10:02 - joined 3 Flow Service
              10:02 3 : {again}
              10:02 - queued support 0 since 0:00"

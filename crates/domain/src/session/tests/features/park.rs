@@ -73,9 +73,9 @@ fn parking_frees_the_agent_and_tells_the_customer_only_that_they_left() {
         "0:02 2 parked agent:eve until 24:00:02 Route [Staff]
          0:02 2 note Ask the carrier [Staff]
          0:02 2 concluded eve Parked [Staff]
-         0:02 2 left 2 Own",
+         0:02 2 left 2 Requested",
     );
-    assert_eq!(play.transcript_for("customer"), "0:02 2 left 2 Own\n");
+    assert_eq!(play.transcript_for("customer"), "0:02 2 left 2 Requested\n");
     assert_eq!((workbin(&play), play.session.effects()), (Some(("agent:eve".into(), false)), Vec::new()));
 }
 
@@ -86,7 +86,11 @@ fn a_message_wakes_it_with_a_new_place_in_the_queue() {
     let woken = lines_added_by(&mut play, "0:10 customer says Any news?");
     assert_eq!(
         woken,
-        ["0:10 1 : Any news?", "0:10 - unparked Message [Staff]", "0:10 - queued support 0 since 0:10"]
+        [
+            "0:10 1 : Any news?",
+            "0:10 - unparked CustomerMessage [Staff]",
+            "0:10 - queued support 0 since 0:10"
+        ]
     );
     assert_eq!((workbin(&play), preferred_agent(&play)), (None, Some(("eve".into(), 120_000))));
     play.script("0:11 adam reserved\n0:12 adam accepts\n0:13 adam leaves");

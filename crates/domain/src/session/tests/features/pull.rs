@@ -78,7 +78,7 @@ fn a_supervisor_takes_over_from_the_agent_whom_they_name() {
          0:11 sam pulls eve",
         "0:11 sam concluded eve Transferred [Staff]
          0:11 sam assigned sam Pull [Staff]
-         0:11 sam left 3 Own [Supervisors]
+         0:11 sam left 3 Requested [Supervisors]
          0:11 sam joined 4 Supervisor SAM
          0:11 - left 2 Transferred
          0:10 refused: another agent has the conversation
@@ -100,8 +100,8 @@ fn in_a_warm_transfer_the_colleague_joins_before_the_agent_leaves() {
         CONSULTING,
         "0:20 eve hands adam",
         "0:20 eve concluded eve Transferred [Staff]
-         0:20 eve assigned adam Warm [Staff]
-         0:20 adam left 3 Own [Staff]
+         0:20 eve assigned adam WarmTransfer [Staff]
+         0:20 adam left 3 Requested [Staff]
          0:20 adam joined 4 Agent ADAM
          0:20 - left 2 Transferred
          0:20 - consult ended Assigned [Staff]",
@@ -116,7 +116,7 @@ fn a_conference_participant_keeps_their_party_in_a_warm_transfer() {
         CONFERRING,
         "0:20 adam hands adam\n0:20 sam hands adam",
         "0:20 sam concluded eve Transferred [Staff]
-         0:20 sam assigned adam Warm [Staff]
+         0:20 sam assigned adam WarmTransfer [Staff]
          0:20 - left 2 Transferred
          0:20 - consult ended Assigned [Staff]
          0:20 refused: the caller has no assignment in this session",

@@ -81,16 +81,16 @@ fn a_flow_routes_by_the_customers_answer_and_runs_a_survey_after_the_chat() {
          1:00 1 : thanks
          1:10 3 filed solved [Staff]
          1:10 3 concluded eve Done [Staff]
-         1:10 3 closed Asked
-         1:10 - left 1 Closed
-         1:10 - left 3 Closed
+         1:10 3 closed Requested
+         1:10 - left 1 ChatClosed
+         1:10 - left 3 ChatClosed
          1:10 2 : How was it?
          1
          2
          1:20 1 : 2
          1:20 - data {\"customer.stars\": \"2\"} []
          1:20 2 : Thank you for 2.
-         1:20 - left 2 Closed
+         1:20 - left 2 ChatClosed
          1:20 - stopped Done [Staff]
          0:06 told Held
          1:30 refused: the interaction is over",
@@ -118,11 +118,11 @@ fn the_queue_step_and_then_the_survey_time_out() {
          0:01 - queued support 0 since 0:01
          5:01 2 : Nobody is free, Ann.
          5:01 - closed Flow
-         5:01 - left 1 Closed
+         5:01 - left 1 ChatClosed
          5:01 2 : How was it?
          1
          2
-         15:01 - left 2 Closed
+         15:01 - left 2 ChatClosed
          15:01 - stopped Done [Staff]",
     );
 }
@@ -140,9 +140,9 @@ fn a_customer_who_left_gets_no_survey() {
          0:00 2 : What is it about?
          Parcel
          Bill
-         0:01 1 left 1 Own
-         0:01 - closed Empty
-         0:01 - left 2 Closed
+         0:01 1 left 1 Requested
+         0:01 - closed NoPartiesLeft
+         0:01 - left 2 ChatClosed
          0:01 - stopped Done [Staff]",
     );
 }
@@ -164,7 +164,7 @@ fn a_supervisor_ends_the_questions_by_joining_and_queues_the_customer_by_leaving
          Parcel
          Bill
          0:10 sam joined 3 Supervisor SAM
-         0:20 3 left 3 Own
+         0:20 3 left 3 Requested
          0:20 2 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          0:20 - queued support 0 since 0:20
          0:30 - offered eve until 0:50 [Staff]

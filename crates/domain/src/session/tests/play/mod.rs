@@ -411,7 +411,7 @@ impl Harness {
         self.output = self
             .output
             .lines()
-            .filter(|line| !line.ends_with("told Noted"))
+            .filter(|line| !line.ends_with("told Acknowledged"))
             .map(|l| format!("{l}\n"))
             .collect();
     }
