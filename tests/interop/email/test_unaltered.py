@@ -56,7 +56,7 @@ WROTE = "On Mon, Jan 4, 2027 at 10:00 AM Shop <help@shop.test> wrote:"
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "restored"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "restored", "outage"]))
     tables = TABLES + channel(servers, "help", service="team", rate=100)
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
     ann = node.sign_in("ann", "t")
@@ -348,3 +348,28 @@ class Restore(unittest.TestCase):
             self.assertEqual(own.events(scan, kind="file"), [])
             own.wait(pending, type="attachment_failed")
             self.assertEqual(own.events(pending, kind="file"), [])
+
+    def test_email_that_follows_an_erasure_is_kept_when_a_restore_repeats_the_erasure(self):
+        with Node(servers, TABLES + channel(servers, "outage", service="team")) as own:
+            data, backup = own.directory / "data", own.directory / "backup"
+            deliver(compose("returning", "Forget me"), mailbox="outage")
+            erased = own.session("returning")
+            own.stop()
+            shutil.copytree(data, backup)
+            own.start()
+            target = {"session": erased, "reference": "R", "confirmed_count": 1}
+            erasure = f"/v1/admin/erasures/{own.call('/v1/admin/erasures', target)['id']}"
+            until("the erasure", lambda: own.call(erasure)["status"] == "complete")
+            # IMAP has arrival times in whole seconds.
+            arrived = int(time.time()) + 1
+            own.stop()
+            until("the next second", lambda: time.time() > arrived)
+            servers.place("outage", compose("returning", "A new question"), arrived)
+            shutil.rmtree(data)
+            backup.rename(data)
+            restore = [BINARY, "store", "restore", "--data", "data"]
+            subprocess.run(restore, cwd=own.directory, env=own.env, check=True, capture_output=True)
+            own.start()
+            until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
+            (session,) = until("the email", lambda: {it["session"] for it in own.records()} - {erased}, 20)
+            self.assertEqual(until("its text", lambda: own.texts(session)), ["A new question"])

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_base::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::contact::ContactErasure;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::RequestError;
@@ -34,13 +34,15 @@ pub(super) struct ErasePermit<'a> {
     next_batch: MutexGuard<'a, Duration>,
     /// Set while a restore repeats a complete erasure. Any hold on its data was placed after the data was gone.
     pub ignores_holds: bool,
+    /// When that erasure had finished.
+    pub first_erased_at: Option<Time>,
 }
 
 impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
     pub(super) async fn erase_permit(&self) -> ErasePermit<'_> {
-        let turn =
-            ErasePermit { job: self, next_batch: self.next_batch_at.lock().await, ignores_holds: false };
+        let next_batch = self.next_batch_at.lock().await;
+        let turn = ErasePermit { job: self, next_batch, ignores_holds: false, first_erased_at: None };
         turn.keep_pace().await;
         turn
     }
@@ -122,6 +124,7 @@ impl ErasePermit<'_> {
         let entry = BatchEntry {
             subject: subject.clone(),
             cause: if is_erased { ErasureCause::Repair } else { cause },
+            first_erased_at: self.first_erased_at,
         };
         let is_held = !is_erased && coverage.covers(subject).await?;
         Ok((!is_held).then_some(entry))
@@ -141,7 +144,7 @@ impl ErasePermit<'_> {
         let steps = entries.iter().zip(stops).map(|(entry, stop)| {
             let is_counted = entry.subject.journal().is_none_or(|journal| counted.contains(&journal));
             let uncounted = || failure("storing the final statistics", "they are not available yet");
-            job.erase(&entry.subject, stop.and_then(|()| is_counted.then_some(()).ok_or_else(uncounted)))
+            job.erase(entry, stop.and_then(|()| is_counted.then_some(()).ok_or_else(uncounted)))
         });
         let results = concurrently(steps.collect()).await;
         let done =
@@ -215,15 +218,18 @@ impl Job {
     }
 
     /// Returns `false` if the subject turns out to be in use, and is kept.
-    async fn erase(&self, subject: &Subject, earlier_steps: Result<()>) -> Result<bool> {
+    async fn erase(&self, entry: &BatchEntry, earlier_steps: Result<()>) -> Result<bool> {
         earlier_steps?;
-        match subject.clone() {
-            Subject::Conversation { session } => match self.eraser.erase(JournalId::Session(session)).await {
-                Ok(_) => Ok(true),
-                Err(error) => {
-                    Err(failure(format!("erasing conversation {session}"), self.diagnose_error(error).await))
+        match entry.subject.clone() {
+            Subject::Conversation { session } => {
+                match self.eraser.erase_as_of(JournalId::Session(session), entry.first_erased_at).await {
+                    Ok(_) => Ok(true),
+                    Err(error) => Err(failure(
+                        format!("erasing conversation {session}"),
+                        self.diagnose_error(error).await,
+                    )),
                 }
-            },
+            }
             Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
                 Ok(_) => Ok(true),
                 Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(false),

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use holdfast_base::codec::Row;
-use holdfast_base::types::{ContactId, JournalId, SessionId};
+use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
 use holdfast_domain::contact::{ContactErasure, ErasureResult, SessionFacts};
 use holdfast_domain::session::Head;
 use holdfast_store::erasure::{Marker, Stub};
@@ -36,6 +36,9 @@ pub struct ErasureRequest {
     pub marker: Option<Marker>,
     #[peer(3)]
     pub stub: Option<Stub>,
+    /// See [`Eraser::erase_as_of`].
+    #[peer(4)]
+    pub first_erased_at: Option<Time>,
 }
 
 /// The result of [`Eraser::purge_search`].
@@ -58,7 +61,17 @@ pub trait Eraser: Send + Sync + 'static {
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Rejection::SessionOpen` for a conversation that must be stopped first, and for an agent's current or
     /// newest archived day.
-    fn erase(&self, journal: JournalId) -> BoxFuture<Result<Marker, RequestError>>;
+    fn erase(&self, journal: JournalId) -> BoxFuture<Result<Marker, RequestError>> {
+        self.erase_as_of(journal, None)
+    }
+
+    /// Like [`Self::erase`]. If a restore has undone an erasure, messages sent after `first_erased_at` do not
+    /// count as redeliveries (rule E8).
+    fn erase_as_of(
+        &self,
+        journal: JournalId,
+        first_erased_at: Option<Time>,
+    ) -> BoxFuture<Result<Marker, RequestError>>;
 
     /// Like [`Self::erase`], for a marker from another store. The marker and the stub are used unless this store
     /// has its own record or marker.

@@ -52,6 +52,11 @@ impl Stub {
         }
     }
 
+    /// Moves the time of the last event back to `latest`, if it is later.
+    pub fn cap_last_event(&mut self, latest: Time) {
+        self.last_at = self.last_at.min(latest);
+    }
+
     /// Converts the stub to a `Head`, the form in which it is stored.
     #[must_use]
     pub fn into_head(self, id: SessionId) -> Head {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
-use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
+use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId, Time};
 use holdfast_domain::contact::{ContactErasure, ContactRequest, ErasureResult, SessionFacts};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
@@ -142,8 +142,13 @@ impl Eraser for NodeEraser {
         Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }
 
-    fn erase(&self, journal: JournalId) -> BoxFuture<Result<Marker, RequestError>> {
-        Box::pin(self.clone().erase_and_unlink(ErasureRequest { journal, marker: None, stub: None }))
+    fn erase_as_of(
+        &self,
+        journal: JournalId,
+        first_erased_at: Option<Time>,
+    ) -> BoxFuture<Result<Marker, RequestError>> {
+        let request = ErasureRequest { journal, marker: None, stub: None, first_erased_at };
+        Box::pin(self.clone().erase_and_unlink(request))
     }
 
     fn import_marker(
@@ -152,8 +157,8 @@ impl Eraser for NodeEraser {
         marker: Marker,
         stub: Option<Head>,
     ) -> BoxFuture<Result<Marker, RequestError>> {
-        let request =
-            ErasureRequest { journal, marker: Some(marker), stub: stub.as_ref().map(Stub::from_head) };
+        let stub = stub.as_ref().map(Stub::from_head);
+        let request = ErasureRequest { journal, marker: Some(marker), stub, first_erased_at: None };
         Box::pin(self.clone().erase_and_unlink(request))
     }
 

@@ -168,7 +168,10 @@ impl MarkedErasure {
             }
         }
         let imported = self.erasure.request.stub.clone();
-        let stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
+        let mut stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
+        if let Some(first_erased_at) = self.erasure.request.first_erased_at {
+            stub.cap_last_event(first_erased_at);
+        }
         let head = stub.clone().into_head(session);
         let mut rows = vec![stub.put(session)];
         if imported.is_some() {
