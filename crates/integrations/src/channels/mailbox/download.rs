@@ -144,7 +144,8 @@ impl Channels {
             }
         }
         imap.create_folders(mailbox).await?;
-        for folder in [&mailbox.folder, &mailbox.processed_folder] {
+        // After a restore, the email moves to the inbox and back, and each move can evade one search.
+        for folder in [&mailbox.folder, &mailbox.processed_folder].repeat(2) {
             imap.select(folder).await?;
             for uid in imap.search(&locator.search_criteria).await?.into_iter().take(CANDIDATE_EMAILS_MAX) {
                 let raw = imap.fetch(uid, 0..EMAIL_BYTES_MAX).await?.unwrap_or_default();
