@@ -173,6 +173,23 @@ async fn an_import_disables_an_agent_who_signed_in_through_a_group() {
 }
 
 #[tokio::test]
+async fn an_import_makes_no_access_of_a_group_permanent() {
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
+    sign_in_lea(&node, &provider, &["CC Leads"]).await;
+    for (list, status, message) in [
+        ("name,nick\nlea@example.com,Leah\n", "invalid", "state both"),
+        ("name,roles\nlea@example.com,agent\n", "invalid", "state both"),
+        ("name,roles,units\nlea@example.com,agent,demo\n", "changed", "row 2: changed agents"),
+    ] {
+        let preview = admin(&node, "POST", "/v1/admin/import/agents/preview").body(list.as_bytes().to_vec());
+        let shown = preview.send().await.ok_json();
+        assert_eq!(shown["rows"][0]["status"], status, "{shown}");
+        assert!(shown.to_string().contains(message), "{shown}");
+    }
+}
+
+#[tokio::test]
 async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let provider = MockProvider::start().await;
     let root = "[agent.\"o'neil@example.com\"]\nnick = \"Root\"\nunits = [\"demo\"]\nroles = [\"admin\"]\n";

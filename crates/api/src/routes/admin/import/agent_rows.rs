@@ -15,6 +15,8 @@ use super::json::ImportPasswords;
 use super::plan::{PlannedRow, ReferenceChecker, reject_duplicate_names};
 
 const ROLES: [&str; 4] = ["agent", "supervisor", "admin", "bot"];
+const GROUP_USER_ERROR: &str = "the agent signs in through a group, and a change would replace their groups; \
+    state both `roles` and `units`, or change the user at the identity provider";
 
 /// The keys of an agent that a row can set.
 #[derive(Clone, Default)]
@@ -177,8 +179,14 @@ pub(super) fn edits(
         }
         let mut set = new.changes_from(&old);
         planned.is_new = existing.is_none();
-        planned.changed_fields = set.keys().filter(|_| existing.is_some()).cloned().collect();
         let create = planned.is_new || is_sso_user(&id);
+        // The access of the last sign-in may be outdated, so it must not become permanent.
+        let states_access = usable.get("roles").is_some() && usable.get("units").is_some();
+        if create && !planned.is_new && !set.is_empty() && !new.disabled && !states_access {
+            planned.reject(None, GROUP_USER_ERROR.to_owned());
+            continue;
+        }
+        planned.changed_fields = set.keys().filter(|_| existing.is_some()).cloned().collect();
         if create {
             set = new.changes_from(&AgentKeys::default());
         }

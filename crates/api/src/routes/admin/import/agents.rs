@@ -16,7 +16,7 @@ use holdfast_spreadsheet::Row;
 use super::agent_layout::fill_defaults;
 use super::agent_rows::edits;
 use super::json::{ImportPassword, ImportPasswords, ImportResult};
-use super::plan::{Plan, PlannedRow};
+use super::plan::{Plan, PlannedRow, Warnings};
 use super::{Import, outdated};
 use crate::auth::password::derive_temporary;
 use crate::routes::RouteState;
@@ -84,9 +84,11 @@ pub(super) async fn preview(
         let mut warnings = fill_defaults(&center, &mut rows, &unit);
         let edits =
             edits(&center, &mut rows, passwords, |id| router.is_sso_user(id), |_| placeholder.clone());
-        if edits.iter().any(|(index, edit)| edit.create && !rows[*index].is_new) {
-            warnings.push(GROUPS_REPLACED_WARNING.to_owned());
+        let mut replaced = Warnings::default();
+        for (index, _) in edits.iter().filter(|(index, edit)| edit.create && !rows[*index].is_new) {
+            replaced.add(rows[*index].row.number, GROUPS_REPLACED_WARNING.to_owned());
         }
+        warnings.extend(replaced.finish());
         (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
     };
     let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.run_blocking(work).await?;
