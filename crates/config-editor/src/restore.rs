@@ -1,12 +1,12 @@
 //! Returns to earlier values: a rollback, the undoing of one version, and console changes that an applied file
 //! overwrote. None of them restores access.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
-use holdfast_base::types::synthetic;
-use holdfast_config::center::{self, Origin};
+use holdfast_base::types::{AgentId, synthetic};
+use holdfast_config::center::{self, Origin, SsoUser};
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};
@@ -19,6 +19,7 @@ use crate::values::{self, child_path};
 const PASSWORD: &str = "password_hash";
 /// Describes the password, and so stays with it.
 const TEMPORARY_PASSWORD_KEY: &str = "temporary_password";
+const WITHHELD_WARNING: &str = "is not restored, because that would give back access that was revoked";
 
 /// The text of `old`, with the secrets of `current` under every key that both have.
 pub(crate) fn roll_back<'a>(old: &'a Snapshot, current: &Snapshot) -> Draft<'a> {
@@ -118,8 +119,33 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
             let flag = child_path(&grant.table_path, TEMPORARY_PASSWORD_KEY);
             draft.put(&flag, value(&flag).cloned());
         }
-        let warning = Finding::new("is not restored, because that would give back access that was revoked");
-        warnings.push(Finding { path: path.join("."), ..warning });
+        warnings.push(Finding { path: path.join("."), ..Finding::new(WITHHELD_WARNING) });
+    }
+    warnings
+}
+
+/// Keeps each agent's table without which their groups would grant more access, and returns a warning for each.
+pub(crate) fn withhold_group_access(
+    draft: &mut Draft<'_>,
+    current: &Snapshot,
+    people: &BTreeMap<AgentId, SsoUser>,
+) -> Vec<Finding> {
+    if people.is_empty() {
+        return Vec::new();
+    }
+    let Ok(parsed) = read(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let mut warnings = Vec::new();
+    for (name, person) in people.iter().filter(|(name, _)| !parsed.center.agents.contains_key(*name)) {
+        let Some(own) = current.center().agents.get(name) else { continue };
+        let Some(by_groups) = person.to_agent(&parsed.center) else { continue };
+        if own.disabled
+            || by_groups.roles.iter().any(|role| !own.roles.contains(role))
+            || by_groups.units.iter().any(|unit| !own.units.contains(unit))
+        {
+            let path = entry_path("agent", &name.0);
+            draft.put(&path, values::get(&current.outline.values, &path).cloned());
+            warnings.push(Finding { path: path.join("."), ..Finding::new(WITHHELD_WARNING) });
+        }
     }
     warnings
 }

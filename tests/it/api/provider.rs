@@ -190,6 +190,19 @@ async fn an_import_makes_no_access_of_a_group_permanent() {
 }
 
 #[tokio::test]
+async fn a_rollback_keeps_the_table_that_demotes_a_group_user() {
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
+    sign_in_lea(&node, &provider, &["CC Leads"]).await;
+    apply_with(&node, &provider, LEA).await;
+    let rollback = admin(&node, "POST", "/v1/admin/config/rollback").header("If-Match", "2");
+    let outcome = rollback.header("Idempotency-Key", "k").json(&json!({"version": 1})).send().await.ok_json();
+    assert_eq!(outcome["warnings"][0]["path"], "agent.lea@example.com", "{outcome}");
+    let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Leads"]});
+    assert_eq!(sign_in(&node, &provider, &claims, &json!({})).await.ok_json()["roles"], json!(["agent"]));
+}
+
+#[tokio::test]
 async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let provider = MockProvider::start().await;
     let root = "[agent.\"o'neil@example.com\"]\nnick = \"Root\"\nunits = [\"demo\"]\nroles = [\"admin\"]\n";
