@@ -150,6 +150,12 @@ async fn restored_access(
             [kind, name] if kind == "agent" && new.is_drill_agent(name) => {
                 grant.key == "disabled" && active.agents.contains_key(&AgentId(name.clone()))
             }
+            // A table that only locks out a group user gives no access.
+            [kind, name] if kind == "agent" && source == VersionSource::Import => {
+                let id = AgentId(name.clone());
+                let is_locked = |agent: &Agent| agent.disabled && agent.password.is_empty();
+                active.agents.contains_key(&id) || !new.agents.get(&id).is_some_and(is_locked)
+            }
             _ => true,
         });
         gained

@@ -159,7 +159,8 @@ async fn a_reused_name_is_unbound_but_a_rollback_keeps_its_binding() {
 #[tokio::test]
 async fn an_import_disables_an_agent_who_signed_in_through_a_group() {
     let provider = MockProvider::start().await;
-    let node = NodePlan::new().center(&center(&provider)).start().await;
+    let node = NodePlan::new().center(&(center(&provider) + LEA)).start().await;
+    apply_with(&node, &provider, "").await;
     let lea = sign_in_lea(&node, &provider, &["CC Support"]).await;
     let import = |step: &str| admin(&node, "POST", &format!("/v1/admin/import/agents/{step}"));
     let list = b"name,suspended\nlea@example.com,yes\n".to_vec();
