@@ -136,6 +136,18 @@ async fn placeholders_and_reformatted_numbers_are_reported() {
 }
 
 #[tokio::test]
+async fn a_contact_of_a_removed_unit_does_not_stop_an_import() {
+    let node = start("[privacy]\nseparate_units = true\n[unit.old]\ntitle = 'Old'").await;
+    import(&node, "a", "email,name,unit\ncleo@example.com,Cleo,old\n").await;
+    let active = node.ops_request("GET", "/v1/config").send().await;
+    let rename = node.ops_request("PUT", "/v1/config").header("If-Match", &active.etag);
+    rename.text(active.text.replace("[unit.old]", "[unit.renamed]")).send().await.ok_json();
+    let (shown, applied) = import(&node, "b", "email,name\ncleo@example.com,Cleo Lang\n").await;
+    assert_eq!(row_statuses(&shown), ["2 new"]);
+    assert_eq!((&shown["rows"][0]["values"]["unit"], &applied["imported"]), (&json!("demo"), &json!(1)));
+}
+
+#[tokio::test]
 async fn an_import_replaces_no_value_of_a_held_contact() {
     let node = start("").await;
     import(&node, "a", "email,name\nkim@example.com,Kim\nlou@example.com,Lou\n").await;

@@ -143,15 +143,18 @@ fn match_contact(
     is_unit_chosen: bool,
 ) -> Result<Option<ContactId>, ContactError> {
     let has_unit = planned.row.get("unit").is_some();
-    let found =
+    let mut found =
         if has_unit || is_unit_chosen { row.find_in_unit(center, holders) } else { row.find(holders) }?;
     // The default unit applies only to new contacts. An existing contact must not become visible in that
     // unit.
-    if let Some(own) = found
-        .filter(|contact| !has_unit && !contact.is_visible_in(std::slice::from_ref(&row.unit)))
-        .and_then(|contact| contact.survivor().units.first())
+    if let Some(contact) =
+        found.filter(|contact| !has_unit && !contact.is_visible_in(std::slice::from_ref(&row.unit)))
     {
-        row.unit.clone_from(own);
+        match contact.survivor().units.iter().find(|unit| center.units.contains_key(*unit)) {
+            Some(own) => row.unit.clone_from(own),
+            // Its units were removed, so the directory will match the row in the default unit.
+            None => found = row.find_in_unit(center, holders)?,
+        }
     }
     planned.row.values.insert("unit".to_owned(), row.unit.clone());
     planned.is_new = found.is_none();
