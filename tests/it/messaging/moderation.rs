@@ -190,6 +190,20 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
 }
 
 #[tokio::test]
+async fn an_edit_is_masked_after_the_messages_that_precede_its_original() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.text("5555 5555").await;
+    let rest = phone.text("5555 4444").await;
+    let code = phone.text("736").await;
+    phone.send(Action::Edit { message: rest, text: "5555 4444 thanks".into() }).await;
+    phone.send(Action::Edit { message: code, text: "737".into() }).await;
+    let session = harness.wait_session(&phone).await;
+    let events = json!(harness.events(&session).await).to_string();
+    assert!(events.contains("**** **** thanks") && !events.contains(r#""text":"737""#), "{events}");
+}
+
+#[tokio::test]
 async fn a_transcript_shows_edited_text_and_omits_unsent_text() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let phone = harness.phone(Kind::WhatsApp, 1);

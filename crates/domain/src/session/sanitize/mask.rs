@@ -60,11 +60,12 @@ pub(crate) fn mask_request<'a>(
 }
 
 impl Act {
-    /// Whether it is a message whose masking can depend on earlier ones.
+    /// Whether it is a message or an edit whose masking can depend on earlier ones.
     #[must_use]
     pub fn may_continue_earlier_text(&self) -> bool {
         if let Self::ReceiveChannelEvent(event) = self {
-            return matches!(&event.kind, ChannelEventKind::Message(message) if may_continue(&message.text));
+            return matches!(&event.kind, ChannelEventKind::Message(message) if may_continue(&message.text))
+                || matches!(&event.kind, ChannelEventKind::Edit { text, .. } if may_continue(text));
         }
         matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if may_continue(text))
     }
@@ -120,7 +121,16 @@ impl Session {
         if !request.act.may_continue_earlier_text() {
             return earlier;
         }
-        for event in recent.filter(|event| event.audience == Audience::All) {
+        // An edit takes the place of its original, and so continues what preceded that.
+        let original = if let Act::ReceiveChannelEvent(event) = &request.act
+            && matches!(event.kind, ChannelEventKind::Edit { .. })
+        {
+            event.referenced_message
+        } else {
+            None
+        };
+        let is_earlier = |event: &Event| original.is_none_or(|original| event.seq < original.seq);
+        for event in recent.filter(|event| event.audience == Audience::All && is_earlier(event)) {
             let EventKind::Message { text, .. } = &event.what else { continue };
             if is_customer(&event.by) == is_from_customer {
                 earlier.same_side.push(text);
