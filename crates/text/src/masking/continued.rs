@@ -16,6 +16,8 @@ pub const EARLIER_MESSAGES_MAX: usize = 4;
 const BOUNDARY_WINDOW_BYTES: usize = 96;
 /// The digits of the shortest card number or IBAN that is worth a search.
 const NUMBER_DIGITS_MIN: usize = 14;
+/// A longer run of stars is an IBAN.
+const CARD_DIGITS_MAX: usize = 19;
 /// A longer reply to a question for the security code is about something else.
 const CODE_REPLY_BYTES_MAX: usize = 32;
 
@@ -50,7 +52,9 @@ fn has_masked_card(text: &str) -> bool {
         let digits = rest.trim_start_matches(['*', ' ', '-', '.']).chars().take_while(|c| is_digit(*c));
         digits.count() == CARD_VISIBLE_DIGITS
     };
-    text.ends_with("****") || text.match_indices("****").take(BOUNDARY_WINDOW_BYTES).any(is_last_group)
+    let last_run = text.chars().rev().take_while(|c| matches!(c, '*' | ' ' | '-' | '.'));
+    let ends_with_rest = text.ends_with("****") && last_run.filter(|c| *c == '*').count() <= CARD_DIGITS_MAX;
+    ends_with_rest || text.match_indices("****").take(BOUNDARY_WINDOW_BYTES).any(is_last_group)
 }
 
 fn up_to_last_digit(text: &str) -> Option<&str> {
@@ -72,8 +76,21 @@ impl EarlierMessages<'_> {
         last.is_some_and(|text| has_masked_card(text))
     }
 
+    /// Whether four digits follow four masked ones, and no card with so long a code is in sight. Only cards of
+    /// 15 digits have one. Three digits stay a code, because the masked ones may have been the expiry date.
+    fn repeats_other_number(&self, text: &str) -> bool {
+        let repeats = self.same_side.iter().take_while(|message| **message == "****").count();
+        // 12 stars precede the last group of 16 digits.
+        let is_long_number = |message: &&str| {
+            has_masked_card(message) && matches!(message.matches('*').count(), 12 | 16..=CARD_DIGITS_MAX)
+        };
+        repeats > 0
+            && count_digits(text) == 4
+            && (repeats == EARLIER_MESSAGES_MAX || self.same_side.get(repeats).is_some_and(is_long_number))
+    }
+
     fn security_codes(&self, text: &str) -> Vec<Range<usize>> {
-        let follows_card = self.ends_with_card();
+        let follows_card = self.ends_with_card() && !self.repeats_other_number(text);
         let is_asked =
             text.len() <= CODE_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
         if !follows_card && !is_asked {

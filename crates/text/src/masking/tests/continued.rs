@@ -82,7 +82,7 @@ fn the_part_that_completes_a_number_is_masked() {
 
 #[test]
 fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
-    let card = "4111 1111 1111 1111";
+    let (card, amex) = ("4111 1111 1111 1111", "3782 822463 10005");
     for (messages, question, shown) in [
         (&[card, "737"][..], None, "***"),
         (&[card, "valid until 12/28", "737"], None, "***"),
@@ -93,6 +93,13 @@ fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
         (&[card, "250 EUR"], None, "250 EUR"),
         (&[card, "thanks", "737"], None, "737"),
         (&["737"], Some("Which room?"), "737"),
+        (&["Please refund to DE89370400440532013000", "1002"], None, "1002"),
+        (&["AT61 1904 3002 3457 3201", "250"], None, "250"),
+        (&[card, "1002", "1002"], None, "1002"),
+        (&[card, "1228", "737"], None, "***"),
+        (&["4111", "1111", "1111", "1111", "737"], None, "***"),
+        (&[amex, "1228", "7373", "7373"], None, "****"),
+        (&[amex, "1002", "1002", "1002", "1002", "1002"], None, "1002"),
     ] {
         assert_eq!(last_masked(messages, question), shown, "{messages:?}");
     }
