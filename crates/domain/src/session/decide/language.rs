@@ -18,6 +18,9 @@ pub(super) const LANGUAGE_STORAGE_LEVEL: u32 = 7;
 const DETECTION_MESSAGES_MAX: u64 = 12;
 /// How the English texts begin that stand for a messenger's content without text.
 const GENERATED_TEXT_PREFIXES: [&str; 4] = ["Unsupported message (", "Location: ", "Contact: ", "Order:\n"];
+/// The lines that stand for an Instagram story, alone or below the customer's text.
+const GENERATED_LINES: [&str; 3] =
+    ["(Mentioned you in a story)", "(Shared a story)", "(Reply to your story)"];
 
 impl Session {
     /// The language of the customer's message among these drafts. It reads no text once the language is known.
@@ -40,7 +43,8 @@ impl Session {
             return None;
         }
         let detect = |text: &str| language::detect(text, |code| is_language_configured(code, rules));
-        let code = detect(text).or_else(|| {
+        let own_lines: Vec<&str> = text.lines().filter(|line| !GENERATED_LINES.contains(line)).collect();
+        let code = detect(&own_lines.join("\n")).or_else(|| {
             let whole = message.unfolded_text().filter(|_| is_email)?;
             // Staff may have written the subject of a later email.
             let subject = self.data.get(SUBJECT_KEY).filter(|_| self.tally.messages <= 1);

@@ -215,6 +215,15 @@ fn the_text_of_a_location_or_an_order_decides_nothing() {
 }
 
 #[test]
+fn the_line_for_a_story_decides_nothing() {
+    for text in ["(Mentioned you in a story)", "(Shared a story)", "Merci\n(Reply to your story)"] {
+        let mut play = start(routing(Harness::new()), text);
+        send(&mut play, FRENCH);
+        assert_eq!(play.session.language(), "fr", "{text}");
+    }
+}
+
+#[test]
 fn a_rule_in_the_inbox_keeps_the_queue_of_a_step_or_a_transfer() {
     let flow = |queue: &str| with(&format!("[flow]\nmain = [{{ step = 'agent', queue = '{queue}' }}]"));
     let center = parse(&[Source { name: "center.toml", text: RULES }]).unwrap();
