@@ -83,7 +83,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
     await startRun(desk, rows, plan);
     desk.lists.refresh();
   };
-  const readRecipients = () => Promise.all(entries.map((entry) => asRecipient(entry, bulk.selectedAt)));
+  const readRecipients = () => Promise.all(entries.map((entry) => asRecipient(entry, bulk.selectedAt(entry))));
   const show = async (Dialog: BulkDialog) =>
     setOpen({ Dialog, entries: Dialog === ReplyDialog ? await readRecipients() : entries });
   const stop = () => {

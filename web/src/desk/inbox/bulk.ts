@@ -51,11 +51,11 @@ export class Bulk {
   restored: readonly InboxEntry[] = [];
 
   /** When the selection began, or the last action on it did. */
-  selectedAt = 0;
+  private startedAt = 0;
 
   private running: Promise<unknown> = Promise.resolve();
-  /** The `seq` of each row when it was selected. A list may reload meanwhile, and nobody reads such a row again. */
-  private readonly seen = new Map<string, number>();
+  /** When each row was selected, and its `seq` then. A list may reload meanwhile, and nobody reads such a row again. */
+  private readonly seen = new Map<string, { at: number; seq: number }>();
   private readonly rows: () => readonly InboxEntry[];
 
   constructor(rows: () => readonly InboxEntry[]) {
@@ -74,11 +74,12 @@ export class Bulk {
 
   select(sessions: string[], isOn: boolean): void {
     const [changed, before] = [new Set(sessions), new Set(this.selected.value)];
+    const at = clock.now();
     if (before.size === 0) {
-      this.selectedAt = clock.now();
+      this.startedAt = at;
       this.seen.clear();
     }
-    for (const { session, seq } of this.rows()) if (changed.has(session) && !before.has(session)) this.seen.set(session, seq);
+    for (const { session, seq } of this.rows()) if (changed.has(session) && !before.has(session)) this.seen.set(session, { at, seq });
     const others = this.selected.value.filter((session) => !changed.has(session));
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
@@ -89,21 +90,22 @@ export class Bulk {
   }
 
   asSelected(entry: InboxEntry): InboxEntry {
-    return { ...entry, seq: this.seen.get(entry.session) || entry.seq };
+    return { ...entry, seq: this.seen.get(entry.session)?.seq || entry.seq };
+  }
+
+  selectedAt({ session }: InboxEntry): number {
+    return this.seen.get(session)?.at ?? this.startedAt;
   }
 
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
   run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
     this.results.value = [];
     this.total.value = entries.length;
-    const remaining = entries.map((entry) => this.asSelected(entry)).values();
-    const { selectedAt } = this;
+    const remaining = entries.map((entry) => [this.asSelected(entry), this.selectedAt(entry)] as const).values();
     // The results name each skipped row, so a second try goes by what the list shows then.
     this.seen.clear();
-    this.selectedAt = clock.now();
-    this.running = Promise.all(
-      Array.from({ length: atOnce }, () => this.runEach(remaining, (entry) => action(entry, selectedAt))),
-    );
+    this.startedAt = clock.now();
+    this.running = Promise.all(Array.from({ length: atOnce }, () => this.runEach(remaining, action)));
     return this.running;
   }
 
@@ -121,10 +123,10 @@ export class Bulk {
     if (results[0]) await this.run(entries.reverse(), results[0].undo ?? undo, UNDONE_AT_ONCE);
   }
 
-  private async runEach(entries: Iterable<InboxEntry>, action: (entry: InboxEntry) => ReturnType<Action>): Promise<void> {
-    for (const entry of entries) {
+  private async runEach(entries: Iterable<readonly [InboxEntry, number]>, action: Action): Promise<void> {
+    for (const [entry, selectedAt] of entries) {
       if (!this.isRunning) return;
-      const result = await action(entry).then(
+      const result = await action(entry, selectedAt).then(
         (done): Result =>
           typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, isUndoable: true },
         (problem): Result => ({ entry, isDone: false, text: failureText(problem) }),
