@@ -31,7 +31,8 @@ export class Queue {
     if (event.type === "joined" && event.party.role === "agent") return this.over();
     if (event.type === "queued") this.isQueued = true;
     const keys = event.type === "data" ? Object.keys(event.set ?? {}) : [];
-    const isAwaited = event.type === "message" && this.status?.reply?.needs_message;
+    const reply = this.status?.reply;
+    const isAwaited = event.type === "message" && (reply?.needs_message || (this.isQueued && reply?.deferred));
     const isNews = keys.includes("system.deferred") || keys.includes("customer.email") || isAwaited;
     if (isNews || event.type === "queued" || event.type === "left") this.schedule(BATCH_MS);
   }
