@@ -124,7 +124,7 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
     warnings
 }
 
-/// Keeps each agent's table without which their groups would grant more access, and returns a warning for each.
+/// Keeps each table without which an agent's groups would grant more access, and returns a warning for each.
 pub(crate) fn withhold_group_access(
     draft: &mut Draft<'_>,
     current: &Snapshot,
