@@ -5,7 +5,7 @@ import { Queue } from "./queue.ts";
 test("a message to a deferred chat in the queue ends its promise at once", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  let reply: object = { deferred: "long_wait" };
+  let reply: object = { deferred: "slow" };
   const load = async () => ({ state: "online", reply }) as SessionStatus;
   const queue = new Queue(load, () => {});
   queue.follow({ type: "queued" } as Event);

@@ -76,7 +76,7 @@ impl EarlierMessages<'_> {
         last.is_some_and(|text| has_masked_card(text))
     }
 
-    /// Whether four digits follow four masked ones, and no card with so long a code is in sight. Only cards of
+    /// Whether four digits follow four masked ones without a recent card that has such a code. Only cards of
     /// 15 digits have one. Three digits stay a code, because the masked ones may have been the expiry date.
     fn repeats_other_number(&self, text: &str) -> bool {
         let repeats = self.same_side.iter().take_while(|message| **message == "****").count();
