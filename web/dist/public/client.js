@@ -289,8 +289,9 @@ var M=3e3
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
-,n=e.type===`message`&&this.status?.reply?.needs_message
-;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(re)
+,n=this.status?.reply
+,r=e.type===`message`&&(n?.needs_message||this.isQueued&&n?.deferred)
+;(t.includes(`system.deferred`)||t.includes(`customer.email`)||r||e.type===`queued`||e.type===`left`)&&this.schedule(re)
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }

@@ -151,7 +151,7 @@ let t=U.value===`mine`&&!tt(b.value)
 ,[M,f]=li(null)
 ,S=async t=>{f(null),await n.run(M?.entries??o,U.peek()===`all`?tr(t):t),e.lists.refresh()
 }
-;return A(ti,{children:[o.length>0&&A(`div`,{class:`list-tools`,children:[A(`div`,{class:`row`,children:[A(`b`,{class:`grow`,children:W(`selected`,{count:o.length})}),A(k,{bare:!0,small:!0,onClick:u,children:W(`select.all`)}),A(k,{bare:!0,small:!0,icon:c,iconLabel:W(`select.none`),onClick:()=>n.clear()})]}),A(ui,{entries:o,isBusy:n.isRunning||l.value,onRun:S,onOpen:async e=>f({Dialog:e,entries:e===dr?await Promise.all(o.map(e=>ci(e,n.selectedAt))):o})})]}),M&&A(M.Dialog,{entries:M.entries,tab:e.tab,onRun:S,onStart:async(t,n)=>{f(null),await function(e,t,n){let r=t.map(t=>({entry:e.bulk.asSelected(t)}))
+;return A(ti,{children:[o.length>0&&A(`div`,{class:`list-tools`,children:[A(`div`,{class:`row`,children:[A(`b`,{class:`grow`,children:W(`selected`,{count:o.length})}),A(k,{bare:!0,small:!0,onClick:u,children:W(`select.all`)}),A(k,{bare:!0,small:!0,icon:c,iconLabel:W(`select.none`),onClick:()=>n.clear()})]}),A(ui,{entries:o,isBusy:n.isRunning||l.value,onRun:S,onOpen:async e=>f({Dialog:e,entries:e===dr?await Promise.all(o.map(e=>ci(e,n.selectedAt(e)))):o})})]}),M&&A(M.Dialog,{entries:M.entries,tab:e.tab,onRun:S,onStart:async(t,n)=>{f(null),await function(e,t,n){let r=t.map(t=>({entry:e.bulk.asSelected(t)}))
 ,i={id:T().slice(0,16),plan:n,sessions:t.map(({session:e})=>e)}
 ;for(let t
  of r)e.tab.set(J(t.entry.session),t);

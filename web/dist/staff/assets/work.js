@@ -1100,25 +1100,26 @@ var r8=class extends Error{}
 ;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):z(e)}
 var a8=e=>e instanceof r8?e.message:hi(e,i8)
 ,o8=4
-,s8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.selectedAt=0,this.running=Promise.resolve(),this.seen=new Map,this.rows=e
+,s8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.startedAt=0,this.running=Promise.resolve(),this.seen=new Map,this.rows=e
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.restored=[],this.selected.value=[],this.isRunning||(this.total.value=0)
 }
 select(e,t){let[n,r]=[new Set(e),new Set(this.selected.value)]
-;r.size===0&&(this.selectedAt=sr.now(),this.seen.clear());
+,i=sr.now()
+;r.size===0&&(this.startedAt=i,this.seen.clear());
 for(let{session:e,seq:t}
-of this.rows())n.has(e)&&!r.has(e)&&this.seen.set(e,t);
-let i=this.selected.value.filter(e=>!n.has(e))
-;this.selected.value=t?[...i,...e]:i
+of this.rows())n.has(e)&&!r.has(e)&&this.seen.set(e,{at:i,seq:t});
+let a=this.selected.value.filter(e=>!n.has(e))
+;this.selected.value=t?[...a,...e]:a
 }
 restore(e){this.restored=e,this.selected.value=e.map(({session:e})=>e)
 }
-asSelected(e){return{...e,seq:this.seen.get(e.session)||e.seq}}
+asSelected(e){return{...e,seq:this.seen.get(e.session)?.seq||e.seq}}
+selectedAt({session:e}){return this.seen.get(e)?.at??this.startedAt}
 run(e,t,n=1){this.results.value=[],this.total.value=e.length;
-let r=e.map(e=>this.asSelected(e)).values()
-,{selectedAt:i}=this
-;return this.seen.clear(),this.selectedAt=sr.now(),this.running=Promise.all(Array.from({length:n},()=>this.runEach(r,e=>t(e,i)))),this.running}
+let r=e.map(e=>[this.asSelected(e),this.selectedAt(e)]).values()
+;return this.seen.clear(),this.startedAt=sr.now(),this.running=Promise.all(Array.from({length:n},()=>this.runEach(r,t))),this.running}
 stop(){this.total.value=Math.min(this.total.value,this.results.value.length+1)
 }
 async undo(e){this.stop(),await this.running;
@@ -1126,8 +1127,8 @@ let t=this.results.value.filter(({isUndoable:e})=>e)
 ,n=t.map(({entry:e})=>e)
 ;t[0]&&await this.run(n.reverse(),t[0].undo??e,o8)
 }
-async runEach(e,t){for(let n
- of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:a8(e)}))
+async runEach(e,t){for(let[n,r]
+of e){if(!this.isRunning)return;let e=await t(n,r).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:a8(e)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }

@@ -79,7 +79,8 @@ export class Bulk {
       this.startedAt = at;
       this.seen.clear();
     }
-    for (const { session, seq } of this.rows()) if (changed.has(session) && !before.has(session)) this.seen.set(session, { at, seq });
+    for (const { session, seq } of this.rows())
+      if (changed.has(session) && !before.has(session)) this.seen.set(session, { at, seq });
     const others = this.selected.value.filter((session) => !changed.has(session));
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
