@@ -56,7 +56,11 @@ def parse_options() -> argparse.Namespace:
         ("conversations", 10_000, "closed conversations at the usual size"),
         ("open", 1_000, "open conversations at the usual size, at least 20"),
         ("contacts", 5_000, "imported contacts at the usual size, at most 5000"),
-        ("entries", 50, "agents, articles and standard responses at the usual size"),
+        (
+            "entries",
+            50,
+            "agents, articles and responses at the usual size; too few agents hit the sign-in limit",
+        ),
         ("days", 90, "days of history, at both sizes"),
         ("rounds", 5, "rounds of each route and page"),
         ("samples", 8, "requests of a route in one round"),

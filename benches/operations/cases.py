@@ -23,7 +23,7 @@ ARTICLES = {"files": [{"name": "imported.md", "content": "{encoded_text}"}], "ov
 FLOW = '[[flow.night]]\nstep = "bye"\nclose = "Closed"\n'
 NEW_FLOW = {"section": "flow", "name": "night", "create": True, "toml": FLOW}
 NEW_RULE = {"section": "rule", "name": "all", "create": True, "set": {"when": "message", "note": "Hello"}}
-SIGN_IN = {"agent": "{spare}", "password": "{password}"}
+SIGN_IN = {"agent": "{spare}", "password": "{password}", "device": "desk"}
 SESSION, APPLIED = '"session":', '"applied":true'
 
 LISTS = [

@@ -335,7 +335,7 @@ class Scene(contextlib.ExitStack):
 
     spare = fixture(lambda self: next(self.node.spares))
     password = fixture(lambda self: self.node.passwords.get(self.spare, launcher.PASSWORD))
-    credentials = fixture(lambda self: {"agent": self.spare, "password": self.password})
+    credentials = fixture(lambda self: {"agent": self.spare, "password": self.password, "device": "desk"})
     password_change = fixture(
         lambda self: self.signed_in and {"current": self.password, "new": self.new_password}
     )
