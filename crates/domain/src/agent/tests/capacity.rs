@@ -50,7 +50,7 @@ fn a_duplicate_reservation_is_idempotent() {
     play.ask(AgentAct::SetReady { ready: false, reason: None });
     assert_eq!(play.reserve(1, 1), "-> reserved", "the reservation stays when the agent is not ready");
     play.command(1, ReservationCommand::Release);
-    assert_eq!(play.reserve(1, 1), "refused: Released");
+    assert_eq!(play.reserve(1, 1), "refused: Over");
 }
 
 #[test]
@@ -182,5 +182,5 @@ fn only_the_last_finished_reservations_are_remembered() {
         play.day.to_checkpoint().past_reservations.len(),
         holdfast_base::limits::AGENT_PAST_RESERVATIONS_MAX
     );
-    assert_eq!(play.reserve(2, 1), "refused: Released");
+    assert_eq!(play.reserve(2, 1), "refused: Over");
 }

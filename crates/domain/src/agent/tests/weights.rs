@@ -82,7 +82,7 @@ fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
     play.at(15);
     assert!(play.pending_effects().starts_with(&format!("ask holds {id}")));
     play.replied(id, ReservationReply::NotHeld);
-    assert_eq!(play.pull("p", 1, 1, 0), Err("refused: Released".into()));
+    assert_eq!(play.pull("p", 1, 1, 0), Err("refused: Over".into()));
     assert!(play.pull("q", 2, 1, 0).is_ok());
     play.sign_out("desk");
     assert_eq!(play.pull("r", 3, 1, 1), Err("refused: NotSignedIn".into()));
