@@ -293,7 +293,7 @@ class Restore(unittest.TestCase):
             source = receive("merged", "Lid")
             own.act(source, "messages", text="Which lid?")
             question = customers.wait("merged")
-            deliver(attach(compose("pending", "My license"), b"L<D<<NUMBAT"), mailbox="restored")
+            servers.place("restored", attach(compose("pending", "My license"), b"L<D<<NUMBAT"))
             pending = own.session("pending")
             own.wait(pending, type="attachment_pending")
             own.stop()
@@ -301,6 +301,7 @@ class Restore(unittest.TestCase):
             del own.env["HOLDFAST_FILES__SCANNER"]
             own.start()
             (file,) = own.wait(pending, kind="file")
+            until("the move", lambda: not servers.count("restored"))
             own.call(f"/v1/sessions/{pending}/files/{file['seq']}", method="DELETE")
             receive("after", "Not in the backup")
             secret = receive("secret", "Password quokka42")
