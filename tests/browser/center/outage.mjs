@@ -303,7 +303,7 @@ test("a supervisor creates a priority tag on a contact, and undoes a snooze", as
   const results = sue.page.locator(".bulk-results");
   await expect(sue.section("Replied").locator(".line")).toHaveCount(1);
   await sue.button("Select the group Needs reply").click();
-  await sue.button("Select the group Replied").click();
+  await sue.page.getByRole("checkbox", { name: "Select Chloe" }).check();
   await sue.button("Snooze", sue.page.locator(".list-tools")).click();
   await sue.button("Snooze", sue.dialog()).click();
   await expect(results).toContainText("3 of 3 succeeded");
