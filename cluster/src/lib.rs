@@ -30,7 +30,7 @@
 //!     Some(generation) => cluster.bootstrap(generation, 256, wait).await?, // the first node only
 //!     None => cluster.join(&seeds, wait).await?,                          // all others, at every start
 //! }
-//! let mut changed = cluster.changed();
+//! let mut changed = cluster.watch_applied();
 //! cluster.propose(Command::Join(join), wait).await?; // starts an incarnation, which owns shards
 //! while changed.changed().await.is_ok() {
 //!     let view = cluster.map(); // start and stop workers to match it

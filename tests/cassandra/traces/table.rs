@@ -19,8 +19,8 @@ const PROTOCOL_TRACES: [&str; 25] = [
 const EXEMPTIONS: [(&str, &str); 5] = [
     ("F8a", "a voter's loss of its disk affects only Raft, not the store; the cluster crate tests it"),
     ("F15d", "a second claim in one epoch gives a key two values, as in F7; see goes_on_without_memory"),
-    ("OldMap", "an outdated map leaves an owner unfenced, which the FenceLastOnly script covers"),
-    ("AheadByEarlierLook", "it affects only a response to a client, not the store"),
+    ("StaleMap", "an outdated map leaves an owner unfenced, which the FenceLastOnly script covers"),
+    ("AheadByEarlierCheck", "it affects only a response to a client, not the store"),
     ("FencedEarly", "an early report leaves an owner unfenced, which the FenceLastOnly script covers"),
 ];
 

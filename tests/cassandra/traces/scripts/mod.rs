@@ -83,11 +83,11 @@ fn ownership_traces() -> Vec<Trace> {
             a_generation_reads_early: ReadFirst, F8b;
         }
         fence_checks {
-            without_a_look: NoLook;
-            the_look_begins_early: EarlyLook;
+            without_a_look: NoFenceCheck;
+            the_look_begins_early: EarlyFenceCheck;
             the_journal_is_read_early: EarlyRead;
             the_heads_are_read_early: EarlyRead;
-            what_was_adopted_is_not_looked_for: AdoptedNotLookedFor, F2;
+            what_was_adopted_is_not_looked_for: AdoptedNotChecked, F2;
             a_reader_shows_the_store: ReaderShowsAll, F6;
             a_reader_reads_the_heads_first: F6;
             another_incarnation_looks: OldIncarnation;
@@ -99,14 +99,14 @@ fn ownership_traces() -> Vec<Trace> {
 fn journal_traces() -> Vec<Trace> {
     traces! {
         adoption {
-            no_cut: NoCut;
-            a_lazy_cut: LazyCut, F3;
+            no_cut: NoEpochStart;
+            a_lazy_cut: LazyEpochStart, F3;
             adopted_rows_are_not_repeated: JournalNotAwaited, F4;
             the_cut_is_not_awaited: HeadsNotAwaited;
             the_cut_of_a_birth_is_not_awaited: HeadsNotAwaited;
             the_repeats_are_not_awaited: JournalNotAwaited;
-            a_checkpoint_is_not_published: UnpublishedPoint, F15a;
-            a_newer_owners_checkpoint_is_used: NewerPointUsed;
+            a_checkpoint_is_not_published: UnpublishedCheckpoint, F15a;
+            a_newer_owners_checkpoint_is_used: NewerCheckpointUsed;
             a_replica_forgets: ReplicaForgets, F11;
             adopted_rows_do_not_count: AdoptedNotCounted;
         }
@@ -117,7 +117,7 @@ fn journal_traces() -> Vec<Trace> {
         }
         twice {
             goes_on_without_memory: RestartInEpoch, F7;
-            ids_are_not_looked_up: NoLookUp;
+            ids_are_not_looked_up: NoIdSearch;
             old_ids_are_not_paged_for: NoPaging;
             after_is_renewed: AfterRenewed;
             a_stale_owner_accepts: StaleAccepts;
@@ -138,7 +138,7 @@ fn other_traces() -> Vec<Trace> {
         }
         marks {
             the_last_delete_is_early: LastDeleteEarly;
-            a_row_is_deleted_without_a_look: DeleteWithoutLook;
+            a_row_is_deleted_without_a_look: DeleteWithoutCheck;
             a_mark_passes_a_row_on_its_way: MarkPassesOwn;
             a_mark_passes_a_row_that_was_found: MarkPassesFound;
             a_mark_of_an_unread_list: MarkUnread;
