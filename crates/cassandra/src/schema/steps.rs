@@ -38,7 +38,7 @@ pub const STEPS: &[Step] = &[
     Step {
         number: 3,
         name: "of_a_later_release",
-        text: "CREATE TABLE IF NOT EXISTS ${keyspace}.later (id blob PRIMARY KEY);",
+        cql: "CREATE TABLE IF NOT EXISTS ${keyspace}.later (id blob PRIMARY KEY);",
     },
 ];
 

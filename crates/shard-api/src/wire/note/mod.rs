@@ -139,7 +139,7 @@ impl PeerNote {
     #[cfg(feature = "next")]
     #[must_use]
     pub fn encode_unknown_kind() -> Bytes {
-        message(|head| head.u64(KIND, u64::MAX)).into()
+        start_message(|head| head.u64(KIND_KEY, u64::MAX)).into()
     }
 
     /// Encodes the note with the sender's time, because the nodes' clocks may differ.
