@@ -76,21 +76,8 @@ impl EarlierMessages<'_> {
         last.is_some_and(|text| has_masked_card(text))
     }
 
-    /// Whether four digits follow four masked ones without a recent card that has such a code. Only cards of
-    /// 15 digits have one. Three digits stay a code, because the masked ones may have been the expiry date.
-    fn repeats_other_number(&self, text: &str) -> bool {
-        let repeats = self.same_side.iter().take_while(|message| **message == "****").count();
-        // 12 stars precede the last group of 16 digits.
-        let is_long_number = |message: &&str| {
-            has_masked_card(message) && matches!(message.matches('*').count(), 12 | 16..=CARD_DIGITS_MAX)
-        };
-        repeats > 0
-            && count_digits(text) == 4
-            && (repeats == EARLIER_MESSAGES_MAX || self.same_side.get(repeats).is_some_and(is_long_number))
-    }
-
     fn security_codes(&self, text: &str) -> Vec<Range<usize>> {
-        let follows_card = self.ends_with_card() && !self.repeats_other_number(text);
+        let follows_card = self.ends_with_card();
         let is_asked =
             text.len() <= CODE_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
         if !follows_card && !is_asked {

@@ -95,11 +95,10 @@ fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
         (&["737"], Some("Which room?"), "737"),
         (&["Please refund to DE89370400440532013000", "1002"], None, "1002"),
         (&["AT61 1904 3002 3457 3201", "250"], None, "250"),
-        (&[card, "1002", "1002"], None, "1002"),
+        (&[card, "1228", "1228", "737"], None, "***"),
         (&[card, "1228", "737"], None, "***"),
         (&["4111", "1111", "1111", "1111", "737"], None, "***"),
         (&[amex, "1228", "7373", "7373"], None, "****"),
-        (&[amex, "1002", "1002", "1002", "1002", "1002"], None, "1002"),
     ] {
         assert_eq!(last_masked(messages, question), shown, "{messages:?}");
     }
