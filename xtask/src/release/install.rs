@@ -71,17 +71,16 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Deletes the build fingerprints of Holdfast's crates. Cargo assumes that Git checkouts never change, so it
-/// would otherwise reuse crates that were built here from an earlier commit.
+/// Deletes the builds of Holdfast's crates. Cargo assumes that Git checkouts never change, so it would
+/// otherwise reuse crates that were built here from an earlier commit.
 fn forget_own_crates(profile: &Path) -> anyhow::Result<()> {
-    let fingerprints = profile.join(".fingerprint");
-    if !fingerprints.is_dir() {
+    let builds = profile.join("build");
+    if !builds.is_dir() {
         return Ok(());
     }
-    let is_own = |path: &&PathBuf| {
-        path.file_name().is_some_and(|name| name.to_string_lossy().starts_with("holdfast-"))
-    };
-    entries(&fingerprints)?.iter().filter(is_own).try_for_each(|path| remove(path))
+    let is_own =
+        |path: &&PathBuf| path.file_name().is_some_and(|name| name.to_string_lossy().starts_with("holdfast"));
+    entries(&builds)?.iter().filter(is_own).try_for_each(|path| remove(path))
 }
 
 /// Cargo as a user runs it: without the environment from this repository's `.cargo/config.toml`.
@@ -95,7 +94,10 @@ fn cargo(directory: &Path, arguments: &[&str]) -> Command {
 /// crates.io versions. Returns the directory of the server's package.
 fn unpack_packages(clone: &Path, directory: &Path) -> anyhow::Result<PathBuf> {
     let mut package = cargo(clone, &["package", "--quiet", "--locked", "--no-verify", "--workspace"]);
-    package.args(["--exclude=xtask", "--exclude=holdfast-simulator", "--exclude=holdfast-testkit"]);
+    package.args(
+        ["xtask", "holdfast-provider-simulator", "holdfast-sim", "holdfast-testkit"]
+            .map(|name| format!("--exclude={name}")),
+    );
     package.args(["--target-dir", "target"]);
     step::run("cargo package", &mut package)?;
     std::fs::create_dir_all(directory)?;
