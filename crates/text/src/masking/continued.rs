@@ -8,18 +8,27 @@ use super::escapes::Interpretation;
 use super::fold::{self, Folded};
 use super::labels::Label;
 use super::numbers::{self, Scan};
-use super::{CARD_VISIBLE_DIGITS, Hit, MaskStyle, Masked, Masks, Rule, count_digits};
+use super::{
+    CARD_VISIBLE_DIGITS, FEWEST_CODE_DIGITS, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
+};
 
+/// The most messages for which a card number stays the context of a security code.
+pub const EARLIER_MESSAGES_MAX: usize = 8;
 /// The most earlier messages that one number is spread over.
-pub const EARLIER_MESSAGES_MAX: usize = 4;
+const EARLIER_PARTS_MAX: usize = 4;
 /// The bytes on each side of a message boundary that are searched for a number and its label.
 const BOUNDARY_WINDOW_BYTES: usize = 96;
 /// The digits of the shortest card number or IBAN that is worth a search.
 const NUMBER_DIGITS_MIN: usize = 14;
-/// A longer run of stars is an IBAN.
-const CARD_DIGITS_MAX: usize = 19;
+/// A longer rest of a card keeps its last digits, so that even in bold it has fewer stars than an IBAN.
+const HIDDEN_REST_DIGITS_MAX: usize = 10;
+const IBAN_CHARACTERS_MIN: usize = 15;
+/// As in `12 2028`.
+const EXPIRY_DIGITS_MAX: usize = 6;
 /// A longer reply to a question for the security code is about something else.
 const CODE_REPLY_BYTES_MAX: usize = 32;
+/// What may surround a number that is a message of its own.
+const BARE_PADDING: [char; 3] = [' ', '.', '\n'];
 
 /// The stored messages that precede a new one.
 #[derive(Clone, Debug, Default)]
@@ -45,16 +54,57 @@ fn with_scan<T>(text: &str, read: impl FnOnce(Scan<'_>, &Folded<'_>) -> T) -> T 
     read(Scan { text: &folded.text, pieces: &numbers::pieces(&folded.text), field_name: "" }, &folded)
 }
 
-/// Whether a stored text has a masked card number, or ends with the masked rest of one.
-fn has_masked_card(text: &str) -> bool {
-    let is_last_group = |(at, _)| {
-        let rest: &str = &text[at..];
-        let digits = rest.trim_start_matches(['*', ' ', '-', '.']).chars().take_while(|c| is_digit(*c));
-        digits.count() == CARD_VISIBLE_DIGITS
+/// Each run of stars, with the separators in and after it, and the text that follows it.
+fn star_runs(mut text: &str) -> impl Iterator<Item = (&str, &str)> {
+    std::iter::from_fn(move || {
+        let run = &text[text.find(MASK_CHAR)?..];
+        text = run.trim_start_matches(|c: char| c.is_whitespace() || "*-–./_".contains(c));
+        Some((&run[..run.len() - text.len()], text))
+    })
+}
+
+fn count_stars(run: &str) -> usize {
+    run.matches(MASK_CHAR).count()
+}
+
+/// The stars of each masked card number that shows its last digits.
+fn masked_cards(text: &str) -> impl Iterator<Item = &str> {
+    let is_card = |(run, after): &(&str, &str)| {
+        let group = after.chars().take_while(|c| is_digit(*c)).count();
+        let groups = after.chars().take_while(|c| is_digit(*c) || matches!(c, ' ' | '-'));
+        count_stars(run) >= CARD_VISIBLE_DIGITS
+            && group <= CARD_VISIBLE_DIGITS
+            && groups.filter(|c| is_digit(*c)).count() >= CARD_VISIBLE_DIGITS
     };
-    let last_run = text.chars().rev().take_while(|c| matches!(c, '*' | ' ' | '-' | '.'));
-    let ends_with_rest = text.ends_with("****") && last_run.filter(|c| *c == '*').count() <= CARD_DIGITS_MAX;
-    ends_with_rest || text.match_indices("****").take(BOUNDARY_WINDOW_BYTES).any(is_last_group)
+    star_runs(text).filter(is_card).map(|(run, _)| run)
+}
+
+/// Whether a stored text has a masked card number.
+#[must_use]
+pub fn has_masked_card(text: &str) -> bool {
+    masked_cards(text).next().is_some()
+}
+
+/// Whether the stars are of a card of 16 digits, whose security code has three. The groups must fit too,
+/// because Markdown adds stars to the 11 of American Express.
+fn hides_sixteen_digits(run: &str) -> bool {
+    let groups = run.split(|c| c != MASK_CHAR).map(str::len).filter(|stars| *stars > 0);
+    groups.clone().eq([4, 4, 4]) || groups.eq([12])
+}
+
+/// Whether a message leaves a card number the context: an expiry date, or a short number, masked or not.
+fn keeps_context(text: &str) -> bool {
+    let has_expiry =
+        |scan: Scan<'_>, _: &Folded<'_>| (0..scan.pieces.len()).any(|at| security_code::is_expiry(scan, at));
+    let is_short_number = || !text.contains(char::is_alphabetic) && count_digits(text) <= EXPIRY_DIGITS_MAX;
+    text.len() <= BOUNDARY_WINDOW_BYTES
+        && (is_short_number() || text.contains('/') && with_scan(text, has_expiry))
+}
+
+/// The ends of the messages in which a number may have begun. Both are newest first.
+fn number_parts<'a>(messages: &[&'a str]) -> impl Iterator<Item = &'a str> + Clone {
+    let latest = messages.iter().copied().take(EARLIER_PARTS_MAX);
+    latest.take_while(|text| !text.ends_with("****") && !has_masked_card(text)).filter_map(up_to_last_digit)
 }
 
 fn up_to_last_digit(text: &str) -> Option<&str> {
@@ -64,16 +114,34 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
 }
 
 impl EarlierMessages<'_> {
-    /// Whether the sender's last message has a card number, not counting one with its expiry date.
+    /// Whether the message at `at` has stars that may complete a card number of the messages before it.
+    fn has_rest_of_card(&self, at: usize) -> bool {
+        let begun = || number_parts(&self.same_side[at + 1..]).map(count_digits).sum::<usize>();
+        let runs = star_runs(self.same_side[at]).map(|(run, _)| count_stars(run));
+        let longest = runs.filter(|stars| (FEWEST_CODE_DIGITS..IBAN_CHARACTERS_MIN).contains(stars)).max();
+        longest.is_some_and(|stars| begun() >= NUMBER_DIGITS_MIN.saturating_sub(stars).max(1))
+    }
+
+    /// Whether the sender has sent only an expiry date and short numbers since a card number.
     fn ends_with_card(&self) -> bool {
-        let has_expiry = |scan: Scan<'_>, _: &Folded<'_>| {
-            (0..scan.pieces.len()).any(|at| security_code::is_expiry(scan, at))
+        let last = self.same_side.iter().position(|text| !keeps_context(text));
+        let mut latest = self.same_side.iter().enumerate().take(last.map_or(usize::MAX, |at| at + 1));
+        latest.any(|(at, text)| has_masked_card(text) || self.has_rest_of_card(at))
+    }
+
+    /// Whether four digits follow four masked ones, and no card has so long a code. They are masked the first
+    /// time, because they may be a PIN, or a group of the card number that is sent again.
+    fn repeats_other_number(&self, text: &str) -> bool {
+        let has_no_long_code = |(at, text): (usize, &&str)| {
+            if has_masked_card(text) {
+                masked_cards(text).all(hides_sixteen_digits)
+            } else {
+                !self.has_rest_of_card(at)
+            }
         };
-        let is_expiry = |text: &str| {
-            text.len() <= BOUNDARY_WINDOW_BYTES && text.contains('/') && with_scan(text, has_expiry)
-        };
-        let last = self.same_side.iter().find(|text| has_masked_card(text) || !is_expiry(text));
-        last.is_some_and(|text| has_masked_card(text))
+        count_digits(text) == 4
+            && self.same_side.first().is_some_and(|last| last.trim_matches(BARE_PADDING) == "****")
+            && self.same_side.iter().enumerate().all(has_no_long_code)
     }
 
     fn security_codes(&self, text: &str) -> Vec<Range<usize>> {
@@ -85,11 +153,12 @@ impl EarlierMessages<'_> {
         }
         with_scan(text, |scan, folded| {
             let mut found = security_code::find(scan, Some(0));
-            let is_bare = scan.text.trim_matches([' ', '.', '\n']).bytes().all(|byte| byte.is_ascii_digit());
+            let is_bare = scan.text.trim_matches(BARE_PADDING).bytes().all(|byte| byte.is_ascii_digit());
+            let is_bare_code = is_bare && !self.repeats_other_number(text);
             let mut numbers = (0..scan.pieces.len()).filter(|at| scan.pieces[*at].is_digits);
             if let (Some(at), None) = (numbers.next(), numbers.next())
                 && security_code::is_code_shaped(scan, at)
-                && (is_bare || is_asked && scan.label_before(at) != Label::Reference)
+                && (is_bare_code || is_asked && scan.label_before(at) != Label::Reference)
             {
                 found.push(scan.byte_range(at, at));
             }
@@ -114,12 +183,11 @@ impl Masks {
     }
 
     /// Joins the last digits of earlier messages to the first ones of `text`, and finds a number that spans
-    /// them. All of its new part is masked, because the earlier parts stay readable.
+    /// them. A short new part is masked whole, because the earlier parts stay readable.
     fn rest_of_number(&self, earlier: &EarlierMessages<'_>, text: &str) -> Option<Hit> {
         let start = text.find(is_digit)?;
         let new = &text[start..text.floor_char_boundary(start + BOUNDARY_WINDOW_BYTES)];
-        let tails = earlier.same_side.iter().take_while(|message| !has_masked_card(message));
-        let tails = tails.filter_map(|message| up_to_last_digit(message));
+        let tails = number_parts(&earlier.same_side);
         // Most numbers are too short, and must cost no allocation.
         if tails.clone().chain([new]).map(count_digits).sum::<usize>() < NUMBER_DIGITS_MIN {
             return None;
@@ -133,7 +201,13 @@ impl Masks {
                 is_account && hit.place.start < tail.len() && hit.place.end > boundary
             };
             if let Some(hit) = self.merged_hits(&joined, "").into_iter().find(spans) {
-                return Some(whole(start..start + hit.place.end - boundary, hit.rule));
+                let rest = whole(start..start + hit.place.end - boundary, hit.rule);
+                let is_long = count_digits(&text[rest.place.clone()]) > HIDDEN_REST_DIGITS_MAX;
+                return Some(if is_long {
+                    Hit { cover: self.rules[hit.rule].rule.cover(), ..rest }
+                } else {
+                    rest
+                });
             }
             later = joined.trim_start_matches(|c| !is_digit(c)).to_owned();
         }

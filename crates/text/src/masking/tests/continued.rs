@@ -71,6 +71,7 @@ fn the_part_that_completes_a_number_is_masked() {
         (&["it starts with 5555-5555,", "one moment", "then 5555-4444, thanks"], "then ****-****, thanks"),
         (&["order 77", "4111", "1111", "1111", "1111"], "****"),
         (&["41111111", "11111111"], "********"),
+        (&["4111", "1111 1111 1111"], "**** **** 1111"),
         (&["DE89 3704 0044", "0532 0130 00"], "**** **** **"),
         (&["4111 1111", "1111 1112"], "1111 1112"),
         (&["from 26.06.2026", "to 17.06.2027"], "to 17.06.2027"),
@@ -99,9 +100,34 @@ fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
         (&[card, "1228", "737"], None, "***"),
         (&["4111", "1111", "1111", "1111", "737"], None, "***"),
         (&[amex, "1228", "7373", "7373"], None, "****"),
+        (&[card, "737", "737"], None, "***"),
+        (&[card, "1228", "1228", "1228", "1228", "737"], None, "***"),
+        (&[card, "1228", "7373"], Some("And the CVC?"), "****"),
+        (&["*3782 822463 10005*", "1228", "7373"], None, "****"),
+        (&["3782 8224 6310 005", "1228", "7373"], None, "****"),
+        (&["3782 822463", "10005", "1228", "7373"], None, "****"),
+        (&["4111 1111", "1111 1111 until 12/28", "737"], None, "***"),
+        (&["4", "111 1111 1111 1111", "737"], None, "***"),
+        (&["BE68 5390 0754 7034", "250"], None, "250"),
+        (&["order 77", "NL91ABNA0417164300", "1002"], None, "1002"),
+        (&["4711", "NO93 8601 1117 947", "250"], None, "250"),
     ] {
         assert_eq!(last_masked(messages, question), shown, "{messages:?}");
     }
+}
+
+#[test]
+fn another_number_of_four_digits_is_not_lost_after_a_card() {
+    for card in ["4111 1111 1111 1111", "4111111111111111 12/28 737"] {
+        assert_eq!(last_masked(&[card, "1002"], None), "****");
+        assert_eq!(last_masked(&[card, "1002", "1002"], None), "1002");
+        assert_eq!(last_masked(&[card, "1002", "1002", "2027", "2027"], None), "2027");
+    }
+    let mut messages = vec!["3782 822463 10005"];
+    messages.extend(["1002"; crate::masking::EARLIER_MESSAGES_MAX]);
+    assert_eq!(last_masked(&messages, None), "****");
+    messages.push("1002");
+    assert_eq!(last_masked(&messages, None), "1002");
 }
 
 #[test]
