@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
-use holdfast_base::types::Audience;
+use holdfast_base::types::{Audience, Seq};
 use holdfast_text::masking::{
-    DistinctKeys, EARLIER_MESSAGES_MAX, EarlierMessages, Masked, Masks, may_continue,
+    DistinctKeys, EARLIER_MESSAGES_MAX, EarlierMessages, Masked, Masks, has_masked_card, may_continue,
 };
 
 use super::{Text, TextField};
@@ -69,6 +69,14 @@ impl Act {
         }
         matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if may_continue(text))
     }
+
+    /// The message that an edit replaces, once the owner has found it.
+    #[must_use]
+    pub fn edited_seq(&self) -> Option<Seq> {
+        let Self::ReceiveChannelEvent(event) = self else { return None };
+        let is_edit = matches!(event.kind, ChannelEventKind::Edit { .. });
+        event.referenced_message.filter(|_| is_edit).map(|original| original.seq)
+    }
 }
 
 impl Act {
@@ -122,23 +130,38 @@ impl Session {
             return earlier;
         }
         // An edit takes the place of its original, and so continues what preceded that.
-        let original = if let Act::ReceiveChannelEvent(event) = &request.act
-            && matches!(event.kind, ChannelEventKind::Edit { .. })
-        {
-            event.referenced_message
-        } else {
-            None
-        };
-        let is_earlier = |event: &Event| original.is_none_or(|original| event.seq < original.seq);
-        for event in recent.filter(|event| event.audience == Audience::All && is_earlier(event)) {
-            let EventKind::Message { text, .. } = &event.what else { continue };
-            if is_customer(&event.by) == is_from_customer {
-                earlier.same_side.push(text);
-                if earlier.same_side.len() == EARLIER_MESSAGES_MAX {
-                    break;
+        let original = request.act.edited_seq();
+        let is_earlier = |seq: Seq| original.is_none_or(|original| seq < original);
+        let mut edits: BTreeMap<Seq, &'e str> = BTreeMap::new();
+        let mut has_own_message = false;
+        for event in recent.filter(|event| event.audience == Audience::All) {
+            let is_own = is_customer(&event.by) == is_from_customer;
+            let is_masked = event.masked_count > 0;
+            if let EventKind::MessageEdited(edit) = &event.what
+                && is_own
+                && is_earlier(edit.seq)
+            {
+                // The original stays stored, so an edit that removes its number does not replace it.
+                if is_masked || may_continue(&edit.text) {
+                    edits.entry(edit.seq).or_insert(edit.text.as_str());
                 }
-            } else if earlier.same_side.is_empty() {
-                earlier.question.get_or_insert(text);
+                // The security code follows the edit, however old the original is.
+                if has_masked_card(&edit.text) {
+                    earlier.same_side.push(&edit.text);
+                }
+            } else if let EventKind::Message { text, .. } = &event.what
+                && is_earlier(event.seq)
+            {
+                if is_own {
+                    let edited = edits.get(&event.seq).copied().filter(|_| !is_masked);
+                    earlier.same_side.push(edited.unwrap_or(text.as_str()));
+                    has_own_message = true;
+                } else if !has_own_message {
+                    earlier.question.get_or_insert(text);
+                }
+            }
+            if earlier.same_side.len() == EARLIER_MESSAGES_MAX {
+                break;
             }
         }
         earlier

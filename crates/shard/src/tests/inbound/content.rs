@@ -132,6 +132,33 @@ fn edits_are_masked_and_apply_only_to_the_customers_messages() {
 }
 
 #[test]
+fn an_edit_continues_a_card_number_and_is_continued_even_in_a_record() {
+    with_channel_node(async |inbox| {
+        let session = stored(inbox.send("wa", "m1", text("My card")).await);
+        stored(inbox.send("wa", "m2", text("One moment")).await);
+        stored(inbox.send("wa", "m1", edit("m1", CARD, 1)).await);
+        for (id, typed) in [("m3", "736"), ("m4", "5555 555"), ("m5", "Now the rest")] {
+            stored(inbox.send("wa", id, text(typed)).await);
+        }
+        stored(inbox.send("wa", "m4", edit("m4", "5555 5555", 1)).await);
+        stored(inbox.send("wa", "m6", text("5555 4444")).await);
+        stored(inbox.send("wa", "m7", text("Its code")).await);
+        let texts = inbox.inbound_texts(session).await;
+        assert_eq!([&texts[2], &texts[5]], ["***", "**** ****"]);
+
+        inbox.archive(session).await;
+        for id in ["m2", "m7"] {
+            assert_eq!(stored(inbox.send("wa", id, edit(id, "737", 1)).await), session);
+        }
+        let edited = |event: &Event| match &event.what {
+            EventKind::MessageEdited(edited) => Some(edited.text.clone()),
+            _ => None,
+        };
+        assert_eq!(inbox.pick(session, edited).await[2..], ["***", "***"]);
+    });
+}
+
+#[test]
 fn a_late_unsend_deletes_every_event_of_its_message() {
     with_channel_node(async |inbox| {
         let session = stored(inbox.send("wa", "m1", text(&"long ".repeat(limits::TEXT_BYTES / 2))).await);

@@ -3,6 +3,7 @@
 //! erasure or an import.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
 
 use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{JournalId, SessionId};
@@ -24,7 +25,7 @@ use super::write_until_stored;
 use crate::worker::append::record_metrics;
 use crate::worker::journal::{Journals, PendingInput};
 use crate::worker::read::is_in_unit;
-use crate::worker::requests::{channel, recorded};
+use crate::worker::requests::{channel, earlier, recorded};
 use crate::worker::{Completion, JournalKey, Worker, WorkerServices};
 
 /// A request to an archived conversation, with the record as it was read.
@@ -38,7 +39,8 @@ pub(in crate::worker) struct Amendment {
 
 /// What the record's events say about a request.
 pub(in crate::worker) enum Finding {
-    New,
+    /// With the events that its text may continue, oldest first.
+    New(Vec<Arc<Event>>),
     Duplicate(Receipt),
     /// The writes of the parts that a redaction changes. The one with its event is last.
     RedactedParts(Vec<Mutation>),
@@ -164,8 +166,8 @@ impl Worker {
                 RecordRevision { parts: Vec::new(), state: ChangeState::Archived, receipt }
             }
             Finding::RedactedParts(parts) => self.check_space().map(|()| amendment.redact(parts, stamp))?,
-            Finding::New => self
-                .decide_late(amendment)
+            Finding::New(earlier) => self
+                .decide_late(amendment, &earlier)
                 .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
         };
         let change = journal_change(&id, amendment.head.last_seq, state, amendment.session.unit());
@@ -177,14 +179,19 @@ impl Worker {
     }
 
     /// The events that the request causes, and the number of its masked values.
-    fn decide_late(&self, amendment: &Amendment) -> Result<(Vec<Event>, u32), RequestError> {
+    fn decide_late(
+        &self,
+        amendment: &Amendment,
+        earlier: &[Arc<Event>],
+    ) -> Result<(Vec<Event>, u32), RequestError> {
         let Amendment { session, request, .. } = amendment;
         let now = self.wall_clock().max(session.last_event_at());
         let place =
             self.services.centers.service_config(session.service(), false, now).ok_or(Rejection::Stopped)?;
         let rules = self.decision_context(&place, self.clock_offset);
         let input = Input::Request(request.clone());
-        let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
+        let recent = earlier.iter().rev().map(|event| &**event);
+        let decide = || session.decide_with_recent(recent, &mut Presence::default(), &input, &rules, now);
         let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
         let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.what));
         if let Some(required) = levels.max().filter(|required| *required > rules.center.level) {
@@ -230,11 +237,15 @@ impl Amendment {
         } else {
             recorded::original_result(services, session, head.part_count, principal, request).await?
         };
+        if let Some(receipt) = duplicate {
+            return Ok(Finding::Duplicate(receipt));
+        }
         let service = FormerLookup::Service(session.service().to_owned(), session.config_version());
-        if duplicate.is_none() && services.centers.unread_version_for(&service).is_some() {
+        if services.centers.unread_version_for(&service).is_some() {
             services.load_earlier_center(service).await.map_err(|_| RequestError::Unknown)?;
         }
-        Ok(duplicate.map_or(Finding::New, Finding::Duplicate))
+        let events = earlier::read_from_record(&*services.rows, session, head.part_count, &request.act).await;
+        events.map(Finding::New).map_err(|_| RequestError::Unknown)
     }
 
     /// Part 0 goes first, because a retry finds the copies in the state from the event's text.

@@ -1,19 +1,48 @@
-//! Reads the events before a checkpoint, once a message may complete a number that one of them began.
+//! Reads the events before a checkpoint, or those of a record, once a message or an edit may complete a
+//! number that one of them began.
 
 use std::sync::Arc;
 
-use holdfast_base::types::Seq;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
+use holdfast_domain::session::input::Act;
 use holdfast_history::reading;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messages::ToSession;
-use holdfast_store::rows::ReadError;
+use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::journal::{JournalEvent, Journals, OpenJournal, PendingInput, RecentEvent};
 use crate::worker::{Completion, JournalKey, Worker};
 
-/// Four messages, with the receipts and notices between them.
-const EARLIER_EVENTS_MAX: usize = 32;
+/// Eight messages, with the replies, receipts and notices between them.
+const EARLIER_EVENTS_MAX: usize = 64;
+
+/// The events that an edit in a record is masked with, oldest first: those before its original, and
+/// the latest ones, which may be edits of those.
+pub(in crate::worker) async fn read_from_record(
+    rows: &dyn Rows,
+    session: &Session,
+    parts: u32,
+    act: &Act,
+) -> Result<Vec<Arc<Event>>, ReadError> {
+    let mut events: Vec<Arc<Event>> = Vec::new();
+    let Some(original) = act.edited_seq().filter(|_| act.may_continue_earlier_text()) else {
+        return Ok(events);
+    };
+    let id = JournalId::Session(session.id());
+    let mut after = Seq(0);
+    for last in [original, session.seq()] {
+        after = after.max(Seq(last.0.saturating_sub(EARLIER_EVENTS_MAX as u64)));
+        while after < last {
+            let limit = (last.0 - after.0) as usize;
+            let page = reading::read_record_page(rows, &id, parts, (after, session.seq()), limit).await?;
+            after = page.last().ok_or_else(|| ReadError("an archived event is missing".into()))?.seq;
+            events.extend(page);
+        }
+    }
+    Ok(events)
+}
 
 impl Worker {
     /// Returns the input, unless it has to wait for those events.

@@ -3,7 +3,7 @@
 
 mod agent;
 pub(super) mod channel;
-mod earlier;
+pub(super) mod earlier;
 mod id_search;
 mod level;
 pub(super) mod links;
