@@ -302,16 +302,18 @@ test("a supervisor creates a priority tag on a contact, and undoes a snooze", as
 
   const results = sue.page.locator(".bulk-results");
   await expect(sue.section("Replied").locator(".line")).toHaveCount(1);
+  const assignees = async (view) => (await api.call("GET", `inbox?view=${view}`)).entries.map(({ agent }) => agent ?? "");
+  const before = (await assignees("open")).sort();
   await sue.button("Select the group Needs reply").click();
   await sue.page.getByRole("checkbox", { name: "Select Chloe" }).check();
   await sue.button("Snooze", sue.page.locator(".list-tools")).click();
   await sue.button("Snooze", sue.dialog()).click();
   await expect(results).toContainText("3 of 3 succeeded");
-  const assignees = async (view) => (await api.call("GET", `inbox?view=${view}`)).entries.map(({ agent }) => agent ?? "");
   await expect.poll(() => assignees("parked")).toHaveLength(3);
   await sue.button("Undo", results).click();
-  await expect(results).toContainText("2 of 2 succeeded");
-  await expect.poll(() => assignees("open")).toEqual(["", ""]);
+  await expect.poll(() => assignees("parked")).toEqual([]);
+  await expect.poll(async () => (await assignees("open")).sort()).toEqual(before);
+  await expect(sue.section("Replied").locator(".line")).toHaveCount(1);
 });
 
 test("a supervisor corrects a guessed language, and a queued chat gets a reply once", async ({ startNode, person }) => {

@@ -253,7 +253,10 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         }
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
-        Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
+        Act::Retract { seq } => {
+            matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq)
+                || matches!(kind, Kind::Parked(_) | Kind::Unparked(_))
+        }
         Act::Redact { redaction, .. } => same_redaction(redaction, kind),
         Act::ResolveFollowUp(resolved) => *kind == Kind::FollowUpResolved(*resolved),
         // It has no content.

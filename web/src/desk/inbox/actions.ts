@@ -113,16 +113,15 @@ export const undo: Action = async (entry) => {
   return t("done.undone");
 };
 
-/** Returns a conversation that is still snoozed to its earlier assignee or queue. */
-export const unsnooze: Action = async (entry) => {
-  const { session, agent, queue } = entry;
-  const current = await callStaff("GET /v1/inbox/{session}", { path: { session } });
-  const target = agent ? agent !== me.peek()?.agent && { agent } : queue && { queue };
-  if (current.status !== "parked") throw new Skipped(t("failed.woken"));
-  if (target) await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
-  else await take(current, 0);
-  return t("done.undone");
-};
+/** `seq` is the event that snoozed it. The server restores what that replaced. */
+export async function unsnooze({ session }: InboxEntry, seq: number): Promise<void> {
+  try {
+    await retryStaff("POST /v1/sessions/{session}/messages/{seq}/retract", { path: { session, seq }, body: { id: uid() } });
+  } catch (problem) {
+    const isOver = problem instanceof Problem && (problem.code === "not_allowed" || problem.code === "not_in_session");
+    throw isOver ? new Skipped(t("failed.changed")) : problem;
+  }
+}
 
 /** A search result lacks the current state of its conversation. */
 export const onCurrent =

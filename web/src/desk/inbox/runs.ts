@@ -37,9 +37,15 @@ interface Run {
   sessions: string[];
 }
 
+interface Outcome {
+  text: string;
+  /** The `seq` of the snooze. */
+  parked?: number;
+}
+
 interface StoredRow {
   entry: InboxEntry;
-  result?: { isDone: boolean; text: string };
+  result?: Outcome & { isDone: boolean };
 }
 
 type Owner = Pick<Desk, "agent" | "bulk" | "tab">;
@@ -116,37 +122,43 @@ async function reply(entry: Recipient, id: string, { name, text, content, file, 
   return [(text || file) && t("done.replied"), ...steps.map(stepLabel)].filter(Boolean).join(" · ");
 }
 
-async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string): Promise<string> {
+async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string): Promise<Outcome> {
   const { session, seq: after } = entry;
   const id = `${run}-${session}`;
   if (!("due" in plan ? canSnooze : canReply)(entry))
     throw new Skipped(t(["closed", "follow_up"].includes(entry.status) ? "failed.ended" : "failed.live"));
-  if ("response" in plan) return reply(entry, id, await render(entry, plan.response));
-  if ("texts" in plan) return reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" });
+  if ("response" in plan) return { text: await reply(entry, id, await render(entry, plan.response)) };
+  if ("texts" in plan) return { text: await reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" }) };
   await withRetry(() => requireUnchanged(entry, agent));
-  await retryStaff("POST /v1/sessions/{session}/park", { path: { session }, body: { id, after, due: plan.due } });
-  return t("done.snoozed", { due: dayAndTime(plan.due) });
+  const { seq } = await retryStaff("POST /v1/sessions/{session}/park", { path: { session }, body: { id, after, due: plan.due } });
+  return { text: t("done.snoozed", { due: dayAndTime(plan.due) }), parked: seq };
 }
 
 async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void> {
   const { agent, bulk, tab } = owner;
   const isSignedIn = () => me.peek()?.agent === agent;
-  const attempt = async (entry: InboxEntry) => {
+  const attempt = async (entry: InboxEntry): Promise<Outcome & { isDone: boolean }> => {
     const result = await perform(run, entry, agent).then(
-      (text) => ({ isDone: true, text }),
+      (outcome) => ({ isDone: true, ...outcome }),
       (problem) => ({ isDone: false, text: failureText(problem) }),
     );
     if (!isSignedIn()) bulk.stop();
     else if (tab.get(rowKey(entry.session))) tab.set(rowKey(entry.session), { entry, result });
     return result;
   };
+  const snoozes = new Map<string, number>();
+  const undo = async (entry: InboxEntry) => {
+    await unsnooze(entry, snoozes.get(entry.session) as number);
+    return entry.status === "parked" ? t("done.restored") : t("done.undone");
+  };
   await bulk.run(
     rows.map(({ entry }) => entry),
     async (entry) => {
-      const { isDone, text } = rows.find((row) => row.entry.session === entry.session)?.result ?? (await attempt(entry));
+      const { isDone, text, parked } = rows.find((row) => row.entry.session === entry.session)?.result ?? (await attempt(entry));
       if (!isDone) throw new Skipped(text);
-      // The end of a snooze starts a wait, which an answered conversation did not have.
-      return "due" in run.plan && entry.status === "open" && entry.inbox?.waiting_since ? { text, undo: unsnooze } : text;
+      if (!parked) return text;
+      snoozes.set(entry.session, parked);
+      return { text, undo };
     },
   );
   // After a sign-in has expired, the next one continues the run.

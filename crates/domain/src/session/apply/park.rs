@@ -7,6 +7,7 @@ use crate::session::content::RichPart;
 use crate::session::event::{
     Actor, Event, EventKind, InboxReason, Notice, Parked, Reaction, StepState, UnparkReason, Unparked,
 };
+use crate::session::state::park::BeforeSnooze;
 use crate::session::waiting::parse_returned_wait;
 use crate::session::{ParkStage, Parking, PresentParty, Session};
 
@@ -25,6 +26,9 @@ impl Session {
         }
         if self.inbox.current.is_none() {
             self.advance_parking(event);
+        }
+        if !self.is_parked() {
+            self.park.before_snooze = None;
         }
     }
 
@@ -53,6 +57,11 @@ impl Session {
     }
 
     fn apply_parked(&mut self, event: &Event, parked: &Parked) {
+        let earlier = self.park.current.as_deref().filter(|_| self.is_parked());
+        let earlier_snooze =
+            earlier.map(|it| Parked { workbin: it.workbin.clone(), due: it.due_at, on_due: it.on_due });
+        self.park.before_snooze =
+            self.inbox().map(|inbox| Box::new(BeforeSnooze { inbox: inbox.clone(), earlier_snooze }));
         self.park.current = Some(Box::new(Parking {
             stage: ParkStage::Parked,
             workbin: parked.workbin.clone(),

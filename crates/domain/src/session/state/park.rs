@@ -4,8 +4,8 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Seq, Time, WorkbinEntry, WorkbinId};
 use holdfast_config::center::Center;
 
-use crate::session::event::OnDue;
-use crate::session::{Phase, Session};
+use crate::session::event::{OnDue, Parked};
+use crate::session::{Inbox, Phase, Session};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ParkState {
@@ -20,6 +20,17 @@ pub(crate) struct ParkState {
     /// A delivery to the customer failed during the latest parking.
     #[store(111)]
     pub(crate) has_delivery_failure: bool,
+    #[store(112, level = 7)]
+    pub(crate) before_snooze: Option<Box<BeforeSnooze>>,
+}
+
+/// What the current snooze of an inbox conversation has replaced, and its undo restores.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct BeforeSnooze {
+    #[store(1)]
+    pub(crate) inbox: Inbox,
+    #[store(2)]
+    pub(crate) earlier_snooze: Option<Parked>,
 }
 
 /// A conversation that is parked, or that has woken and has no agent yet.

@@ -6,6 +6,7 @@ mod bots;
 mod completion;
 mod corrections;
 mod mentions;
+mod snooze;
 
 use holdfast_base::types::{AgentId, Audience, Role, Time};
 use holdfast_config::center::messaging::Channel;

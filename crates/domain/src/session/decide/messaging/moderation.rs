@@ -17,6 +17,9 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Rejection> {
+        if let Some(before) = self.state.undoable_snooze(seq).cloned() {
+            return self.undo_snooze(caller, before);
+        }
         if let Some(parts) = self.state.email_parts(seq)? {
             return self.undo_email(caller, &parts);
         }

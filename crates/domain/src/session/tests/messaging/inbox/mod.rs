@@ -99,6 +99,59 @@ fn a_snooze_ends_in_the_assignees_list_even_after_the_inbox_is_switched_off() {
     assert_eq!(assignee(&play), Some("eve"));
 }
 
+/// Snoozes as adam, and returns the act that undoes it.
+fn snooze(play: &mut Harness, hours: u64) -> Act {
+    let seq = play.session.seq().next();
+    let due_at = Some(play.now.plus(hours * HOUR));
+    play.ask(play.by("adam"), Act::Park(Park { due_at, ..Park::default() }));
+    assert!(play.session.is_parked(), "{}", play.output);
+    Act::Retract { seq }
+}
+
+#[test]
+fn an_undone_snooze_leaves_the_conversation_as_it_was() {
+    let shown = |play: &Harness| {
+        let it = inbox(play);
+        let marks = [it.open_since, it.last_unread, it.unattended_since].map(|mark| mark.is_some());
+        let due = play.session.paused_parking().filter(|_| play.session.is_parked()).map(|it| it.due_at);
+        (it.assignee.clone(), play.session.last_queue().map(str::to_owned), it.wait, marks, due)
+    };
+    let mut unassigned = with_inbox("");
+    customer_writes(&mut unassigned, "wa");
+    let [mut asked, mut snoozed, mut woken] = [answered(), answered(), answered()];
+    asked.script("+1s customer says Which carrier?");
+    snooze(&mut snoozed, 1);
+    snooze(&mut woken, 1);
+    woken.script("1:00:01 clock");
+    for mut play in [unassigned, answered(), asked, snoozed, woken] {
+        let (before, count) = (shown(&play), play.events.len());
+        let undo = snooze(&mut play, 5);
+        play.script("+5s clock").take_over();
+        play.ask(play.by("customer"), undo.clone());
+        play.ask(play.by("adam"), undo);
+        assert_eq!(shown(&play), before, "{}{}", play.transcript(), play.output);
+        let is_move = |event: &Event| {
+            matches!(&event.what, EventKind::InboxChanged(it) if it.why == InboxReason::Assigned)
+                || matches!(event.what, EventKind::Transferred(_) | EventKind::Queued { .. })
+        };
+        assert!(!play.events[count..].iter().any(is_move), "{}", play.transcript());
+    }
+}
+
+#[test]
+fn a_snooze_cannot_be_undone_after_a_message_or_another_snooze() {
+    for step in ["+1s customer says Which carrier?", "+1s eve says It arrives today.", ""] {
+        let mut play = answered();
+        let undo = snooze(&mut play, 5);
+        if step.is_empty() {
+            snooze(&mut play, 6);
+        }
+        let seq = play.script(step).session.seq();
+        play.ask(play.by("adam"), undo);
+        assert_eq!(play.session.seq(), seq, "{step}");
+    }
+}
+
 #[test]
 fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee() {
     let mut play = with_inbox(
