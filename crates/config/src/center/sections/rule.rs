@@ -180,6 +180,12 @@ impl Rule {
         matches!(self.trigger, Trigger::Unattended | Trigger::Overdue)
     }
 
+    /// Whether it chooses the queue by the language, and is no escalation.
+    #[must_use]
+    pub const fn routes_by_language(&self) -> bool {
+        self.queue.is_some() && !self.languages.is_empty() && !self.escalates()
+    }
+
     fn validate(&self, table: &mut Table<'_>) {
         let has_labels = !(self.add_tags.is_empty() && self.remove_tags.is_empty() && self.set.is_empty());
         let is_routed = self.queue.is_some() || !self.assign.is_empty();

@@ -36,7 +36,9 @@ impl Session {
         if let EventKind::Note { mentions, .. } = &event.what {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
         } else if let EventKind::RuleApplied(applied) = &event.what {
-            self.line.rule_queue = self.line.rule_queue.take().or_else(|| applied.language_queue.clone());
+            if let Some(queue) = &applied.language_queue {
+                self.apply_language_queue(queue);
+            }
             self.inbox.replied_rules.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
         } else if let EventKind::UserdataChanged { set, removed } = &event.what
@@ -52,6 +54,7 @@ impl Session {
             if matches!(changed.why, InboxReason::Entered | InboxReason::Assigned) {
                 self.inbox.is_returned_to_queue =
                     changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
+                self.line.guessed_queue.take_if(|_| event.by != Actor::System);
             }
             let with_bot = self.inbox.bot_listing.take();
             if changed.has_entered() {

@@ -86,6 +86,10 @@ impl Session {
         }
         self.reset_idle(event);
         let Some(parking) = &mut self.park.current else { return };
+        // The agent for whom it was snoozed has taken it, unless the snooze is undone.
+        if unparked.why != UnparkReason::Staff && parking.workbin_agent().is_some() {
+            self.line.guessed_queue = None;
+        }
         match unparked.why {
             UnparkReason::Pull | UnparkReason::Staff => self.park.current = None,
             UnparkReason::CustomerMessage | UnparkReason::Due => {

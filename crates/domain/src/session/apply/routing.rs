@@ -35,6 +35,14 @@ impl Session {
             self.line.unassigned_since = event.at;
             self.line.avoided_agents.clear();
         }
+        if let Some(guess) = &mut self.line.guessed_queue {
+            let left = self.line.queue_entry.as_ref().map(|place| place.queue.as_str());
+            if guess.is_wrong {
+                (guess.queue, guess.is_wrong) = (queue.to_owned(), false);
+            } else if guess.queue == queue && left != Some(queue) {
+                guess.previous = left.map(str::to_owned);
+            }
+        }
         // The place keeps the queue's or step's part, because the tags may change.
         let priority = priority.saturating_sub(self.queued_priority().1.map_or(0, |it| it.priority));
         self.line.queue_entry = Some(QueueEntry { queue: queue.to_owned(), priority, since });
@@ -49,6 +57,7 @@ impl Session {
         self.line.prefer = None;
         self.line.requirements = None;
         self.line.queued_at = None;
+        self.line.guessed_queue = None;
         self.line.avoided_agents.clear();
         self.line.work = Some(AcceptedOffer { reservation, agent: agent.clone() });
         self.add_record_agent(Some(agent.clone()));
@@ -61,14 +70,26 @@ impl Session {
         self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Release);
     }
 
+    pub(super) fn apply_language_queue(&mut self, queue: &str) {
+        self.line.rule_queue.get_or_insert_with(|| queue.to_owned());
+        if self.known_language().is_none() {
+            let guess = self.line.guessed_queue.get_or_insert_default();
+            (guess.queue, guess.is_wrong) = (queue.to_owned(), false);
+        }
+    }
+
     pub(super) fn guess_behind_rule_queue(&self) -> Option<String> {
-        let is_guessed = self.line.rule_queue.is_some() && self.known_language().is_none();
+        let is_routed = self.line.rule_queue.is_some() || self.line.guessed_queue.is_some();
+        let is_guessed = is_routed && self.known_language().is_none();
         is_guessed.then(|| self.language().to_owned())
     }
 
     pub(super) fn drop_rule_queue_if_wrong(&mut self, guess: Option<String>) {
         if guess.is_some_and(|guess| !language::is_same(&guess, self.language())) {
             self.line.rule_queue = None;
+            if let Some(guessed) = &mut self.line.guessed_queue {
+                guessed.is_wrong = true;
+            }
         }
     }
 

@@ -1,14 +1,15 @@
 //! Finds the customer's language, and the queue that a rule chooses for it. The results are events, so replay
 //! never detects.
 
+use holdfast_base::types::{AgentId, Audience};
 use holdfast_config::center::Rule;
 use holdfast_config::center::flow::steps::StepAction;
-use holdfast_config::center::templates::{SPEAKS_FUNCTION, arguments_of};
+use holdfast_config::center::templates::{Budget, SPEAKS_FUNCTION, arguments_of};
 use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::email::SUBJECT_KEY;
-use crate::session::event::{MessageMeta, Target};
+use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, Target};
 use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY};
 use crate::session::{DecisionContext, Draft, Session};
 
@@ -78,6 +79,16 @@ impl Session {
     pub(super) fn has_explicit_queue(&self, rules: &DecisionContext<'_>) -> bool {
         self.line.is_transferred || self.step_queue(rules).is_some_and(|queue| queue != rules.service.queue)
     }
+
+    /// Whether it is open in the inbox, in the queue of a wrong guess, and no person has taken or moved it.
+    pub(super) fn is_in_queue_of_wrong_guess(&self, rules: &DecisionContext<'_>) -> bool {
+        let guess = self.line.guessed_queue.as_deref();
+        guess.is_some_and(|it| it.is_wrong && self.last_queue() == Some(it.queue.as_str()))
+            && !self.is_parked()
+            && self.completion().is_none()
+            && self.first_human_reply().is_none()
+            && !self.has_explicit_queue(rules)
+    }
 }
 
 /// Whether a rule or the flow names the language.
@@ -103,6 +114,39 @@ impl DecisionBuilder<'_> {
                 if is_wrong { &[DETECTED_KEY, CHOSEN_KEY, GUESS_KEY] } else { &[DETECTED_KEY] };
             self.store_userdata(keys.iter().map(|key| ((*key).to_owned(), tag.clone())).collect());
         }
+    }
+
+    /// Moves an inbox conversation from the queue of a wrong guess to that of its language, else to its previous
+    /// one, else to the service's. That is no transfer, and the wait continues.
+    pub(super) fn leave_guessed_queue(&mut self) {
+        let (state, rules) = (&*self.state, self.rules);
+        let Some(guess) = state.line.guessed_queue.as_deref() else { return };
+        let routing = rules.center.rules.all().iter().map(|(_, rule)| rule);
+        let routing: Vec<&Rule> = routing.filter(|it| !it.disabled && it.routes_by_language()).collect();
+        let mut budget = Budget::default();
+        // In the inbox the last rule decides. One with `words` acts only on its own message.
+        let matching = routing.iter().rfind(|rule| {
+            rule.words.is_empty() && state.matches_rule(rule, rules, self.now, &mut budget) == Ok(true)
+        });
+        let previous =
+            guess.previous.clone().filter(|_| routing.iter().all(|rule| rule.queue != guess.previous));
+        let (queue, priority) = [matching.and_then(|rule| rule.queue.clone()), previous]
+            .into_iter()
+            .flatten()
+            .find_map(|queue| self.destination(&Target::Queue(queue)).ok())
+            .unwrap_or_else(|| (rules.service.queue.clone(), rules.service_queue.priority));
+        // An assignee whom only the wrong queue has brought does not follow.
+        let serves = |agent: &AgentId, queue: &String| {
+            rules.center.agents.get(agent).is_some_and(|it| it.served_queues().contains(queue))
+        };
+        let assignee = state.inbox_assignee().cloned().filter(|agent| {
+            serves(agent, &queue)
+                || !serves(agent, &guess.queue)
+                || state.predecessor_agent().as_ref() == Some(agent)
+        });
+        let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
+        self.system(Audience::Staff, queued);
+        self.assign_in_inbox(Actor::System, assignee, InboxReason::Assigned);
     }
 
     /// The queue that a matching rule chooses outside the inbox. Only the first such rule counts.

@@ -47,6 +47,22 @@ pub(crate) struct RoutingState {
     /// The queue that a rule chose in place of the service's own.
     #[store(170, level = 7)]
     pub(crate) rule_queue: Option<String>,
+    /// Dropped when a person takes the conversation.
+    #[store(171, level = 7)]
+    pub(crate) guessed_queue: Option<Box<GuessedQueue>>,
+}
+
+/// A queue that a rule chose while the language was only a guess.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct GuessedQueue {
+    #[store(1)]
+    pub(crate) queue: String,
+    /// The queue that the conversation left for it.
+    #[store(2)]
+    pub(crate) previous: Option<String>,
+    /// Whether the language has changed, and the conversation has not been queued since.
+    #[store(3)]
+    pub(crate) is_wrong: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

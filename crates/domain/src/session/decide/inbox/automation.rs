@@ -342,14 +342,16 @@ impl<'a> DecisionBuilder<'a> {
             return;
         }
         if let Some(queue) = &rule.queue {
-            let is_overruled =
-                !rule.languages.is_empty() && !rule.escalates() && self.state.has_explicit_queue(self.rules);
+            let is_overruled = rule.routes_by_language() && self.state.has_explicit_queue(self.rules);
             if is_overruled || current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
             let Ok((queue, priority)) = self.destination(&Target::Queue(queue.clone())) else {
                 return run.skip("queue");
             };
+            if rule.routes_by_language() && self.state.known_language().is_none() {
+                run.report.language_queue = Some(queue.clone());
+            }
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
             self.unpark(&Actor::System, UnparkReason::Due);
             self.system(Audience::Staff, queued);

@@ -29,6 +29,8 @@ pub(super) enum InboxMove {
     /// A wait has started while it was snoozed.
     Wake,
     Report(InboxReason),
+    /// A wrong guess of the language has chosen its queue.
+    Reroute,
     MissTarget,
 }
 
@@ -63,7 +65,8 @@ impl Session {
                 let reranked =
                     || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Reprioritized);
                 let why = self.inbox.unreported_change.or_else(|| self.outdated_reason(inbox, rules));
-                why.or_else(reranked).map(InboxMove::Report)
+                let rerouted = || self.is_in_queue_of_wrong_guess(rules).then_some(InboxMove::Reroute);
+                why.or_else(reranked).map(InboxMove::Report).or_else(rerouted)
             }
         }
     }
@@ -218,6 +221,7 @@ impl DecisionBuilder<'_> {
             InboxMove::LeaveBot => self.move_from_bot_to_inbox(self.state.inherited_assignee(self.rules)),
             InboxMove::Wake => self.unpark(&Actor::System, UnparkReason::Due),
             InboxMove::Report(why) => self.push_inbox_change(Actor::System, self.state.inbox_report(why)),
+            InboxMove::Reroute => self.leave_guessed_queue(),
             InboxMove::MissTarget if self.state.deadlines.has_first_reply => {
                 self.report_missed(DeadlineKind::NextReply)
             }

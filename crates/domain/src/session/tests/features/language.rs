@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 use holdfast_config::center::{Service, Source, parse};
 
 use crate::session::content::RichPart;
@@ -179,6 +179,68 @@ fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
             assert_eq!(queues(&play), expected, "{guess}: {text}");
         }
     }
+}
+
+/// A chat that the guess "fr" has brought to billing, and that has entered the inbox. Adam serves only billing.
+fn guessed_into_inbox() -> Harness {
+    let mut play = routing(Harness::new());
+    play.service.asynchronous.enabled = true;
+    play.service.features.inbox = Some(true);
+    play.center.agents.get_mut(&AgentId("adam".into())).unwrap().queues = vec!["billing".into()];
+    let data = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), "fr".to_owned())).into();
+    let mut play = create(play, SessionInit { data, ..session_init() }, "4711?");
+    play.script("+0s customer disconnects");
+    play.advance_to(play.now.plus(play.service.timers.leave_after));
+    assert!(play.session.inbox().is_some(), "{}{}", play.transcript(), play.output);
+    assert_eq!(play.session.last_queue(), Some("billing"));
+    play
+}
+
+#[test]
+fn an_inbox_conversation_leaves_the_queue_of_a_wrong_guess_unless_a_person_has_it() {
+    for (step, text, queue, assignee) in [
+        ("", ENGLISH, "support", None),
+        ("", FRENCH, "billing", None),
+        ("job", ENGLISH, "support", None),
+        ("job", GERMAN, "support", None),
+        ("undone snooze", ENGLISH, "support", None),
+        ("snooze", ENGLISH, "billing", Some("adam")),
+        ("take", ENGLISH, "billing", Some("adam")),
+        ("+0s adam says Bonjour", ENGLISH, "billing", Some("adam")),
+        ("+0s sam transfers billing", ENGLISH, "billing", None),
+    ] {
+        let mut play = guessed_into_inbox();
+        let (adam, seq) = (play.by("adam"), play.session.seq());
+        match step {
+            "job" => play.ask(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed: seq }),
+            "take" => play.ask(adam, Act::Pull(Pull::default())),
+            "snooze" | "undone snooze" => play.ask(adam, Act::Park(Park::default())),
+            _ => {
+                play.script(step);
+            }
+        }
+        if step == "undone snooze" {
+            play.ask(play.by("adam"), Act::Retract { seq: seq.next() });
+        }
+        send(&mut play, text);
+        play.take_over();
+        let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
+        assert_eq!(actual, (Some(queue), assignee), "{step}: {text}\n{}{}", play.transcript(), play.output);
+    }
+}
+
+#[test]
+fn an_inbox_conversation_follows_each_guess_and_keeps_its_wait() {
+    let mut play = guessed_into_inbox();
+    let wait_start = |play: &Harness| play.session.inbox().unwrap().wait.map(|wait| wait.since);
+    let since = wait_start(&play);
+    for guess in ["it", "fr"] {
+        let set = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), guess.to_owned())).into();
+        play.ask(play.by("crm"), Act::ChangeUserdata { set, remove: Vec::new() });
+    }
+    send(&mut play, ENGLISH);
+    assert_eq!(queues(&play), ["billing", "support", "billing", "support"], "{}", play.output);
+    assert_eq!(wait_start(&play), since);
 }
 
 #[test]
