@@ -159,6 +159,19 @@ fn an_edit_continues_a_card_number_and_is_continued_even_in_a_record() {
 }
 
 #[test]
+fn a_card_number_stays_the_context_after_it_has_left_memory() {
+    with_channel_node(async |inbox| {
+        let session = stored(inbox.send("wa", "card", text(CARD)).await);
+        let long_reply = "long ".repeat(limits::TEXT_BYTES / 5);
+        for number in 0..=limits::RECENT_EVENTS_BYTES_MAX / long_reply.len() {
+            stored(inbox.send("wa", &format!("reply-{number}"), echo(&long_reply)).await);
+        }
+        stored(inbox.send("wa", "code", text("737")).await);
+        assert_eq!(inbox.inbound_texts(session).await.last().unwrap(), "***");
+    });
+}
+
+#[test]
 fn a_late_unsend_deletes_every_event_of_its_message() {
     with_channel_node(async |inbox| {
         let session = stored(inbox.send("wa", "m1", text(&"long ".repeat(limits::TEXT_BYTES / 2))).await);

@@ -233,6 +233,7 @@ impl OpenJournal {
         let covered = self.head_status.current_up_to.min(self.window.published());
         while self.recent.len() > 1 && self.recent.front().is_some_and(|first| first.seq <= covered) {
             self.recent_bytes -= self.recent.pop_front().map_or(0, |first| first.bytes);
+            self.lacks_earlier_events = true;
         }
         self.recent.shrink_to_fit();
         self.after_publish.shrink_to_fit();

@@ -242,7 +242,7 @@ pub struct OpenJournal {
     /// The most recently published events, followed by all events in flight.
     pub recent: VecDeque<RecentEvent>,
     pub recent_bytes: usize,
-    /// Whether it was loaded from a checkpoint, and no earlier event was read since.
+    /// Whether `recent` began at a checkpoint or dropped events, and no earlier event was read since.
     pub lacks_earlier_events: bool,
     /// The unmasked text of recent messages, for staff.
     pub unmasked: UnmaskedTexts,
@@ -389,6 +389,7 @@ impl OpenJournal {
                 Some(first) if first.seq <= published && self.recent.len() > 1 => {
                     self.recent_bytes -= first.bytes;
                     self.recent.pop_front();
+                    self.lacks_earlier_events = true;
                 }
                 _ => break,
             }

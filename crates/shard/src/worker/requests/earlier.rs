@@ -1,5 +1,5 @@
-//! Reads the events before a checkpoint, or those of a record, once a message or an edit may complete a
-//! number that one of them began.
+//! Reads the events that are no longer in memory, once a message or an edit may complete a number that one of
+//! them began.
 
 use std::sync::Arc;
 
@@ -56,7 +56,8 @@ impl Worker {
         if !(may_continue && journal.lacks_earlier_events && journal.recent.len() < EARLIER_EVENTS_MAX) {
             return Some(input);
         }
-        journal.is_searching_id = true;
+        // An event that is dropped during the read sets the flag again, and the input waits for another read.
+        (journal.is_searching_id, journal.lacks_earlier_events) = (true, false);
         journal.held_inputs.push_front(PendingInput::Session(input));
         let last = Seq(journal.window.last_seq().0 - journal.recent.len() as u64);
         let range = (Seq(last.0.saturating_sub(EARLIER_EVENTS_MAX as u64)), last);
@@ -91,7 +92,8 @@ impl Worker {
     ) {
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };
-        (journal.is_searching_id, journal.lacks_earlier_events) = (false, read.is_err());
+        journal.is_searching_id = false;
+        journal.lacks_earlier_events |= read.is_err();
         if let Some(input) = journal.held_inputs.pop_front_if(|_| read.is_err()) {
             input.reject(RequestError::Unknown);
         }
