@@ -1,12 +1,12 @@
 //! Returns to earlier values: a rollback, the undoing of one version, and console changes that an applied file
 //! overwrote. None of them restores access.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
-use holdfast_base::types::{AgentId, synthetic};
-use holdfast_config::center::{self, Origin, SsoUser};
+use holdfast_base::types::synthetic;
+use holdfast_config::center::{self, Agent, Center, Origin};
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};
@@ -19,7 +19,6 @@ use crate::values::{self, child_path};
 const PASSWORD: &str = "password_hash";
 /// Describes the password, and so stays with it.
 const TEMPORARY_PASSWORD_KEY: &str = "temporary_password";
-const WITHHELD_WARNING: &str = "is not restored, because that would give back access that was revoked";
 
 /// The text of `old`, with the secrets of `current` under every key that both have.
 pub(crate) fn roll_back<'a>(old: &'a Snapshot, current: &Snapshot) -> Draft<'a> {
@@ -119,35 +118,61 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
             let flag = child_path(&grant.table_path, TEMPORARY_PASSWORD_KEY);
             draft.put(&flag, value(&flag).cloned());
         }
-        warnings.push(Finding { path: path.join("."), ..Finding::new(WITHHELD_WARNING) });
+        let warning = Finding::new("is not restored, because that would give back access that was revoked");
+        warnings.push(Finding { path: path.join("."), ..warning });
     }
     warnings
 }
 
-/// Keeps each table without which an agent's groups would grant more access, and returns a warning for each.
-pub(crate) fn withhold_group_access(
-    draft: &mut Draft<'_>,
-    current: &Snapshot,
-    people: &BTreeMap<AgentId, SsoUser>,
-) -> Vec<Finding> {
-    if people.is_empty() {
+/// Keeps each table without which an agent's groups could grant more access, and returns a warning for each.
+/// The table loses what the draft takes away on purpose: its password, and what is no longer defined.
+pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
+    let active = current.center();
+    if active.sign_in.is_empty() {
         return Vec::new();
     }
     let Ok(parsed) = read(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let new = &parsed.center;
     let mut warnings = Vec::new();
-    for (name, person) in people.iter().filter(|(name, _)| !parsed.center.agents.contains_key(*name)) {
-        let Some(own) = current.center().agents.get(name) else { continue };
-        let Some(by_groups) = person.to_agent(&parsed.center) else { continue };
-        if own.disabled
-            || by_groups.roles.iter().any(|role| !own.roles.contains(role))
-            || by_groups.units.iter().any(|unit| !own.units.contains(unit))
-        {
-            let path = entry_path("agent", &name.0);
-            draft.put(&path, values::get(&current.outline.values, &path).cloned());
-            warnings.push(Finding { path: path.join("."), ..Finding::new(WITHHELD_WARNING) });
+    for (name, own) in active.agents.iter().filter(|(name, _)| !new.agents.contains_key(*name)) {
+        if active.is_drill_agent(&name.0) || !may_gain_from_groups(&name.0, own, new) {
+            continue;
         }
+        let path = entry_path("agent", &name.0);
+        draft.put(&path, values::get(&current.outline.values, &path).cloned());
+        draft.put(&child_path(&path, PASSWORD), None);
+        draft.put(&child_path(&path, TEMPORARY_PASSWORD_KEY), None);
+        for (key, section, names) in [("units", "unit", &own.units), ("queues", "queue", &own.queues)] {
+            let mut defined = names.clone();
+            defined.retain(|entry| values::get(&draft.values, &entry_path(section, entry)).is_some());
+            if defined.len() < names.len() {
+                draft.put(&child_path(&path, key), Some(Value::from(defined)));
+            }
+        }
+        for skill in own.skills.keys().filter(|skill| !new.skills.contains_key(*skill)) {
+            draft.put(&child_path(&child_path(&path, "skills"), skill), None);
+        }
+        let warning = Finding::new(
+            "is kept without a password, because the user's single sign-on groups may grant more access; \
+             to let the groups decide, delete it",
+        );
+        warnings.push(Finding { path: path.join("."), ..warning });
     }
     warnings
+}
+
+/// Only the provider knows a user's current groups, so every group counts.
+fn may_gain_from_groups(name: &str, own: &Agent, center: &Center) -> bool {
+    let may_be_sso_user = own.password.is_empty()
+        || name.contains('@')
+        || center.sign_in.values().any(|provider| provider.name != "email");
+    let mut groups = center.sign_in.values().flat_map(|provider| provider.group.values());
+    may_be_sso_user
+        && !own.is_bot
+        && groups.any(|group| {
+            group.roles.iter().any(|role| !own.roles.contains(role))
+                || group.units.iter().any(|unit| !own.units.contains(unit))
+        })
 }
 
 /// Consecutive console versions, and the applied file that followed them.

@@ -4,12 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::limits::{CENTER_CONFIG_BYTES, CONFIG_PROBLEMS_MAX};
-use holdfast_base::types::AgentId;
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::version::text_hash;
 use holdfast_config::center::{
-    self, Center, Difference, Origin, Overflow, Problem, RETENTION_DELAY_DEFAULT_MS, Service, SsoUser,
-    StaffRole, format_duration_ms,
+    self, Center, Difference, Origin, Overflow, Problem, RETENTION_DELAY_DEFAULT_MS, Service, StaffRole,
+    format_duration_ms,
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -93,29 +92,14 @@ impl Proposal {
     /// Applies it to `base`. The text of the result is in the form in which it is stored.
     #[must_use]
     pub fn review(&self, base: &Snapshot, caller: &Caller) -> Review {
-        self.review_with_people(base, caller, &BTreeMap::new())
-    }
-
-    /// Like [`Self::review`], with the stored groups of the agents in `base`, which a rollback needs.
-    #[must_use]
-    pub fn review_with_people(
-        &self,
-        base: &Snapshot,
-        caller: &Caller,
-        people: &BTreeMap<AgentId, SsoUser>,
-    ) -> Review {
-        self.try_review(base, caller, people).unwrap_or_else(|errors| Review {
+        self.try_review(base, caller).unwrap_or_else(|errors| Review {
             report: Report { errors, ..Report::default() },
             new_version: None,
         })
     }
 
     /// The new values, and a warning for each that is left out.
-    fn draft<'a>(
-        &'a self,
-        base: &'a Snapshot,
-        people: &BTreeMap<AgentId, SsoUser>,
-    ) -> Result<(Draft<'a>, Vec<Finding>), Vec<Finding>> {
+    fn draft<'a>(&'a self, base: &'a Snapshot) -> Result<(Draft<'a>, Vec<Finding>), Vec<Finding>> {
         let (mut draft, mut warnings) = match self {
             Self::Edits(edits) => {
                 let mut draft = Draft::new(base);
@@ -127,7 +111,7 @@ impl Proposal {
             Self::Reapply(overwrite) => overwrite.reapply(base),
         };
         warnings.extend(withhold_access(&mut draft, base));
-        warnings.extend(withhold_group_access(&mut draft, base, people));
+        warnings.extend(withhold_group_access(&mut draft, base));
         if matches!(self, Self::Undo(_)) {
             warnings.extend(withhold_secrets(&mut draft, base));
         }
@@ -135,13 +119,8 @@ impl Proposal {
         Ok((draft, warnings))
     }
 
-    fn try_review(
-        &self,
-        base: &Snapshot,
-        caller: &Caller,
-        people: &BTreeMap<AgentId, SsoUser>,
-    ) -> Result<Review, Vec<Finding>> {
-        let (draft, mut warnings) = self.draft(base, people)?;
+    fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
+        let (draft, mut warnings) = self.draft(base)?;
         let edited = draft.write();
         if edited.text.len() > CENTER_CONFIG_BYTES {
             return Err(vec![Finding::new(format!(

@@ -194,9 +194,13 @@ async fn an_import_makes_no_access_of_a_group_permanent() {
 async fn a_rollback_keeps_the_table_that_demotes_a_group_user() {
     let provider = MockProvider::start().await;
     let node = NodePlan::new().center(&center(&provider)).start().await;
-    sign_in_lea(&node, &provider, &["CC Leads"]).await;
+    // Lea has never signed in without her table, so her groups are not stored.
     apply_with(&node, &provider, LEA).await;
-    let rollback = admin(&node, "POST", "/v1/admin/config/rollback").header("If-Match", "2");
+    let output = node.run_cli(&["apply", "--version", "1"]).await;
+    let printed = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success() && printed.contains("agent.lea@example.com: is kept"), "{printed}");
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    let rollback = admin(&node, "POST", "/v1/admin/config/rollback").header("If-Match", &version);
     let outcome = rollback.header("Idempotency-Key", "k").json(&json!({"version": 1})).send().await.ok_json();
     assert_eq!(outcome["warnings"][0]["path"], "agent.lea@example.com", "{outcome}");
     let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Leads"]});

@@ -147,6 +147,25 @@ fn neither_a_rollback_nor_an_undo_restores_any_kind_of_access() {
 }
 
 #[test]
+fn a_rollback_keeps_only_the_tables_that_may_restrict_a_group_user() {
+    let group = "[sign_in.p]\nissuer = 'https://example.com'\nclient = 'c'\n\
+                 [sign_in.p.group.g]\nunits = ['u']\nroles = ['supervisor']\n";
+    let current = [
+        format!("{group}[queue.new]\nunit = 'u'\n"),
+        agent("lea@example.com", "'agent'", HASH) + "queues = ['q', 'new']\n",
+        agent("sue@example.com", "'agent', 'supervisor'", HASH),
+        agent("local", "'agent'", HASH),
+    ];
+    let [old, current] = [group.to_owned(), current.concat()].map(|text| Arc::new(snapshot_with(&text)));
+    let kept = "[agent.'lea@example.com']\nnick = 'N'\nunits = ['u']\nroles = ['agent']\nqueues = ['q']\n";
+    let expected = snapshot_with(&format!("{group}{kept}"));
+    for proposal in [Proposal::Rollback(old.clone()), Proposal::Undo([old, current.clone()])] {
+        let result = accepted(review(&current, &proposal));
+        assert_eq!(result.center(), expected.center(), "{}", result.text());
+    }
+}
+
+#[test]
 fn a_queue_named_drill_counts_as_overwritten_unless_it_is_the_drills() {
     for (unit, count) in [("u", 1), ("drill", 0)] {
         let queue = format!("[unit.drill]\ntitle = 'D'\n[queue.drill]\nunit = '{unit}'\n");

@@ -1,6 +1,6 @@
 //! Validates a proposed change and stores it as a version, once for each idempotency key.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::body::Body;
@@ -259,13 +259,10 @@ impl Versions<'_> {
             Actor::Integration(key) => Caller::ApiKey(key.to_string()),
             Actor::Party(_) | Actor::System => return Err(Code::NotAllowed.into()),
         };
-        let names = old.center().agents.keys();
-        let people: BTreeMap<_, _> =
-            names.filter_map(|name| Some((name.clone(), self.router.sso_user(name)?))).collect();
         let work = proposal.clone();
         let old = old.clone();
         let review = self.run_blocking(move || {
-            let review = work.review_with_people(&old, &caller, &people);
+            let review = work.review(&old, &caller);
             (review.new_version.as_ref().map(|new| new.center().clone()), review)
         });
         let (center, mut review) = review.await?;
