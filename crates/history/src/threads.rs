@@ -110,6 +110,8 @@ struct Customer {
     party: PartyId,
     nick: String,
     is_removed: bool,
+    /// The agent who started the thread, and so may be this customer.
+    started_by: Option<String>,
 }
 
 impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> Reopener<S> {
@@ -129,7 +131,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         if last.head.closed_at.is_none() {
             return Err(Rejection::SessionOpen.into());
         }
-        let mut nick = self.nick_of(session, party).await?;
+        let mut customer = self.customer_of(session, party).await?;
         let mut next = successor_id(&self.hasher, session);
         for _ in 0..SKIPPED_SESSIONS_MAX {
             let summary = match self.summary(next).await {
@@ -139,9 +141,9 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
                 }
                 Err(RequestError::Rejected(Rejection::NoSession)) => {
                     if last.head.id != session {
-                        nick = self.nick_of(last.head.id, CUSTOMER_PARTY).await?;
+                        customer = self.customer_of(last.head.id, CUSTOMER_PARTY).await?;
                     }
-                    match self.create(next, &last, nick.clone()).await {
+                    match self.create(next, &last, &customer).await {
                         // A concurrent request created it with other data.
                         Err(RequestError::Rejected(Rejection::AlreadyCreated)) => continue,
                         created => return Ok(Response::Reopened { session: next, receipt: created? }),
@@ -175,7 +177,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         if head.closed_at.is_none() {
             return Err(Rejection::SessionOpen.into());
         }
-        let nick = self.nick_of(closed, party).await?;
+        let nick = self.customer_of(closed, party).await?.nick;
         let address = Session::reply_address(&data, &head.contact_attributes)
             .filter(|_| recipient.is_some_and(|it| it.has_usable_email));
         let mut contact = head.contact_attributes.clone();
@@ -223,31 +225,42 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             .into_summary()
     }
 
-    /// The party's last nickname, if it may continue this conversation. A customer who was invited later must
-    /// not inherit the first one's identity.
-    async fn nick_of(&self, session: SessionId, party: PartyId) -> Result<String, RequestError> {
+    /// The party, if it may continue this conversation. A customer who was invited later must not inherit the
+    /// first one's identity.
+    async fn customer_of(&self, session: SessionId, party: PartyId) -> Result<Customer, RequestError> {
         let mut customer = None;
+        let mut started_by = None;
         let mut from = Seq(0);
         loop {
             let principal = Principal::from_actor(Actor::System);
             let limit = limits::EVENTS_PER_PAGE;
             let page =
                 (self.send_to_owner)(Request::Page { principal, session, from, limit }).await?.into_page()?;
-            page.events.iter().for_each(|event| observe(&mut customer, event));
+            for event in &page.events {
+                observe(&mut customer, event);
+                if let EventKind::Created(init) = &event.what {
+                    started_by = match &init.creator {
+                        Actor::Staff(agent) => Some(agent.0.clone()),
+                        Actor::Party(_) | Actor::Integration(_) | Actor::System => {
+                            init.data.get(email::STARTED_BY_KEY).cloned()
+                        }
+                    };
+                }
+            }
             if !page.has_more {
                 break;
             }
             from = page.next;
         }
         let allowed = customer.filter(|customer| customer.party == party && !customer.is_removed);
-        Ok(allowed.ok_or(Rejection::NotAllowed)?.nick)
+        Ok(Customer { started_by, ..allowed.ok_or(Rejection::NotAllowed)? })
     }
 
     async fn create(
         &self,
         session: SessionId,
         previous: &Summary,
-        nick: String,
+        customer: &Customer,
     ) -> Result<Receipt, RequestError> {
         let Summary { head: last, data, .. } = previous;
         let service = self.center.services.get(&last.service).ok_or(Rejection::NotAsync)?;
@@ -259,6 +272,14 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             return Err(Rejection::NotAllowed.into());
         }
         let reopened = last.continuation(data);
+        let mut inherited = language::inherited_guess(data, &last.contact_attributes);
+        // An owner of 0.6.0 rejects the key.
+        if self.center.level >= 7
+            && last.signed_subject.is_none()
+            && let Some(agent) = &customer.started_by
+        {
+            inherited.insert(email::STARTED_BY_KEY.to_owned(), agent.clone());
+        }
         let by = Actor::Party(CUSTOMER_PARTY);
         let init = SessionInit {
             service: last.service.clone(),
@@ -267,12 +288,13 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             contact_attributes: last.contact_attributes.clone(),
             signed_subject: last.signed_subject.clone(),
             creator: by.clone(),
-            data: language::inherited_guess(data, &last.contact_attributes),
+            data: inherited,
             reopened: Some(Box::new(reopened)),
             channel: None,
             has_excerpt: false,
         };
-        let act = Act::Create { init: Box::new(init), customer_nick: Some(nick), first_message: None };
+        let customer_nick = Some(customer.nick.clone());
+        let act = Act::Create { init: Box::new(init), customer_nick, first_message: None };
         let request = ActRequest { by: by.clone(), id: MessageId("reopen".into()), known_seq: None, act };
         (self.send_to_owner)(Request::Change { principal: Principal::from_actor(by), session, request })
             .await?
@@ -307,7 +329,8 @@ fn existing_successor_response(summary: &Summary) -> Result<Response, RequestErr
 fn observe(customer: &mut Option<Customer>, event: &Event) {
     match (customer.as_mut(), &event.what) {
         (None, EventKind::Joined(party)) if party.role == Role::Customer => {
-            *customer = Some(Customer { party: party.id, nick: party.nick.clone(), is_removed: false });
+            let nick = party.nick.clone();
+            *customer = Some(Customer { party: party.id, nick, is_removed: false, started_by: None });
         }
         (Some(known), EventKind::Notice(Notice::NickChanged(nick)))
             if event.by == Actor::Party(known.party) =>

@@ -183,7 +183,7 @@ async fn a_link_that_is_made_while_the_initiator_watches_shows_them_no_contact_d
 
 #[tokio::test]
 async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its_invitation() {
-    let shop = Shop::start_with("team", "[tag.debtor]\n").await;
+    let shop = Shop::start_with("team", "[tag.debtor]\npriority = 10\n").await;
     let history = History::of_cleo(&shop).await;
     let ann = &shop.ann;
     history.tag_as_debtor(&shop).await;
@@ -195,10 +195,16 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
     let token = joined["token"].as_str().expect("a token");
     let customer = Customer::existing(&shop.node, &first, party, token);
     customer.send("one", "It is me").await.ok_json();
+    shop.event(&first, "identified").await;
+    let (identify, link) = (format!("/v1/sessions/{first}/identify"), json!({"contact_id": history.contact}));
+    assert_eq!(post(ann, &identify, link.clone()).await.status, 403);
+    admin(&shop.node, "POST", &identify).json(&link).send().await.ok_json();
     admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.ok_json();
     let second = session_of(&customer.request("POST", "/reopen").json(&json!({})).send().await);
-    ann.accept(&mut ann.go_ready().await, &second).await;
     assert_eq!(shop.event(&second, "identified").await["tags"], json!(["debtor"]));
+    ann.accept(&mut ann.go_ready().await, &second).await;
+    let events = shop.events(&second).await;
+    assert!(events.iter().all(|it| it["priority"] != 10), "the contact's tag ranks it: {events:?}");
     assert!(!history.is_readable(ann, &second).await);
     // The stored event has the tags, like that of every conversation that 0.5.0 reopened.
     let colleague = Agent::sign_in(&shop.node, "ben").await;

@@ -21,9 +21,9 @@ impl Session {
 
     /// Unlike the right to bind an action's arguments, this outlasts a later bulk or forged email.
     fn has_reply_confirmed_contact(&self, center: &Center) -> bool {
-        self.has_customer_participated(BindSource::ContactId, center)
-            || (self.messaging.email.as_ref().is_some_and(|email| email.has_received_personal_email)
-                && self.init.as_ref().is_some_and(|init| init.can_reply_confirm(center)))
+        self.init.as_ref().is_some_and(|init| init.can_reply_confirm(center))
+            && (self.has_customer_participated(BindSource::ContactId, center)
+                || self.messaging.email.as_ref().is_some_and(|email| email.has_received_personal_email))
     }
 
     pub(super) fn highest_tag_priority(&self, center: &Center) -> Option<TagPriority> {

@@ -40,6 +40,7 @@ impl DecisionBuilder<'_> {
                 || init.signed_subject.is_some()
                     && (signed::is_signed_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
+                || by_customer && init.reopened.is_some() && key == crate::session::email::STARTED_BY_KEY
         }) {
             return Err(Rejection::WrongNamespace);
         }
