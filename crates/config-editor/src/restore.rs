@@ -125,7 +125,8 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
 }
 
 /// Keeps each table without which an agent's groups could grant more access, and returns a warning for each.
-/// The table loses what the draft takes away on purpose: its password, and what is no longer defined.
+/// The table is disabled, because the draft takes its access away. It loses its password, and what is no
+/// longer defined.
 pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
     let active = current.center();
     if active.sign_in.is_empty() {
@@ -140,6 +141,7 @@ pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -
         }
         let path = entry_path("agent", &name.0);
         draft.put(&path, values::get(&current.outline.values, &path).cloned());
+        draft.put(&child_path(&path, "disabled"), Some(Value::from(true)));
         draft.put(&child_path(&path, PASSWORD), None);
         draft.put(&child_path(&path, TEMPORARY_PASSWORD_KEY), None);
         for (key, section, names) in [("units", "unit", &own.units), ("queues", "queue", &own.queues)] {
@@ -153,7 +155,7 @@ pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -
             draft.put(&child_path(&child_path(&path, "skills"), skill), None);
         }
         let warning = Finding::new(
-            "is kept without a password, because the user's single sign-on groups may grant more access; \
+            "is disabled instead of deleted, because the user's single sign-on groups may grant more access; \
              to let the groups decide, delete it",
         );
         warnings.push(Finding { path: path.join("."), ..warning });

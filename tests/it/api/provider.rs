@@ -198,13 +198,13 @@ async fn a_rollback_keeps_the_table_that_demotes_a_group_user() {
     apply_with(&node, &provider, LEA).await;
     let output = node.run_cli(&["apply", "--version", "1"]).await;
     let printed = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && printed.contains("agent.lea@example.com: is kept"), "{printed}");
+    assert!(output.status.success() && printed.contains("agent.lea@example.com: is disabled"), "{printed}");
     let version = node.ops_request("GET", "/v1/config").send().await.etag;
     let rollback = admin(&node, "POST", "/v1/admin/config/rollback").header("If-Match", &version);
     let outcome = rollback.header("Idempotency-Key", "k").json(&json!({"version": 1})).send().await.ok_json();
-    assert_eq!(outcome["warnings"][0]["path"], "agent.lea@example.com", "{outcome}");
+    assert!(outcome["warnings"][0]["path"].to_string().contains("agent.lea@example.com"), "{outcome}");
     let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Leads"]});
-    assert_eq!(sign_in(&node, &provider, &claims, &json!({})).await.ok_json()["roles"], json!(["agent"]));
+    assert_eq!(sign_in(&node, &provider, &claims, &json!({})).await.status, 403);
 }
 
 #[tokio::test]

@@ -158,7 +158,7 @@ fn a_rollback_keeps_only_the_tables_that_may_restrict_a_group_user() {
     ];
     let [old, current] = [group.to_owned(), current.concat()].map(|text| Arc::new(snapshot_with(&text)));
     let kept = "[agent.'lea@example.com']\nnick = 'N'\nunits = ['u']\nroles = ['agent']\nqueues = ['q']\n";
-    let expected = snapshot_with(&format!("{group}{kept}"));
+    let expected = snapshot_with(&format!("{group}{kept}disabled = true\n"));
     for proposal in [Proposal::Rollback(old.clone()), Proposal::Undo([old, current.clone()])] {
         let result = accepted(review(&current, &proposal));
         assert_eq!(result.center(), expected.center(), "{}", result.text());
