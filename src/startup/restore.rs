@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 use holdfast_api::ApiState;
 use holdfast_api::policy::contact_log::ContactLog;
-use holdfast_api::policy::files::replay_removal;
+use holdfast_api::policy::files::{replay_removal, withhold_unidentified};
 use holdfast_api::policy::replay_suppression;
 use holdfast_api::routes::staff::repeat_redaction;
 use holdfast_api_types::errors::{Code, Problem};
@@ -259,13 +259,14 @@ impl Replay {
         let privacy = self.shared.privacy(&*self.router);
         privacy.extend_orphaned_holds(&contact_additions(&backlog)).await?;
         let mut requests = BTreeSet::<EntryId>::new();
-        for decision in backlog.decisions() {
+        for (at, decision) in backlog.dated_decisions() {
             if let Decision::RowChanged { change } = decision
                 && change.table == LoggedTable::Privacy
             {
                 requests.extend(holdfast_privacy::request_to_repeat(&change.partition, &change.value));
             }
             fail_if_retryable("fingerprints", replay_suppression(&*self.router, decision).await)?;
+            fail_if_retryable("a deleted file", withhold_unidentified(&*self.router, decision, at).await)?;
             self.repeat(decision).await?;
         }
         let requests = Vec::from_iter(requests);
@@ -288,7 +289,7 @@ impl Replay {
 
     async fn repeat(&self, decision: &Decision) -> anyhow::Result<()> {
         let (session, result) = match decision {
-            Decision::Started { .. } | Decision::RowChanged { .. } => return Ok(()),
+            Decision::Started { .. } | Decision::RowChanged { .. } | Decision::Erased { .. } => return Ok(()),
             // Skip conversations that the backup lacks. A request would load an empty journal, which cannot
             // be erased while it is in memory.
             Decision::Unsubscribed { session, .. }

@@ -8,10 +8,11 @@ use holdfast_base::types::Time;
 use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, SwapOutcome, Table};
-use holdfast_store::status::{BackupPause, RestorePhase, StoreStatus};
+use holdfast_store::status::{self, BackupPause, RestorePhase, StoreStatus};
 
 use crate::entry::{
-    Decision, EntryName, LoggedTable, MARKER_PARTITION, RowChange, fingerprint, receipts_partition,
+    Decision, EntryName, ErasureTrace, LoggedTable, MARKER_PARTITION, RowChange, fingerprint,
+    receipts_partition,
 };
 use crate::{LogError, StoreLog};
 
@@ -138,11 +139,14 @@ impl Backlog {
     /// The decisions that the store may lack, oldest first.
     #[must_use]
     pub fn decisions(&self) -> Vec<&Decision> {
-        self.entries
-            .iter()
-            .filter(|(name, _)| self.missing.contains(name))
-            .map(|(_, decision)| decision)
-            .collect()
+        self.dated_decisions().into_iter().map(|(_, decision)| decision).collect()
+    }
+
+    /// Like [`Self::decisions`], with the time at which each was logged.
+    #[must_use]
+    pub fn dated_decisions(&self) -> Vec<(Time, &Decision)> {
+        let missing = self.entries.iter().filter(|(name, _)| self.missing.contains(name));
+        missing.map(|(name, decision)| (name.at, decision)).collect()
     }
 
     /// The time of the oldest of them.
@@ -195,13 +199,36 @@ impl Backlog {
         Ok(Self { entries, missing, unlogged_count: 0 })
     }
 
-    /// Gives each changed row its last value, and returns how many it wrote. No node may be running.
+    /// The last change of each row, if the store may lack it.
+    fn last_changes(&self) -> Vec<&RowChange> {
+        let histories = self.histories();
+        let last = histories.iter().filter_map(|history| last_change(history));
+        last.filter(|(name, _)| self.missing.contains(name)).map(|(_, change)| change).collect()
+    }
+
+    /// The last value of the `status` row, which [`Self::restore_rows`] leaves to the caller: the backup's own
+    /// value determines what is replayed, so an interrupted restore must still find it.
+    pub fn logged_status(&self) -> Result<Option<StoreStatus>, LogError> {
+        let last = self.last_changes().into_iter().find(|change| is_status(change));
+        let decoded = last.map(|change| StoreStatus::from_bytes(&change.value)).transpose();
+        decoded.map_err(|error| ReadError(format!("the logged status cannot be decoded: {error}")).into())
+    }
+
+    /// Writes the traces of erasures, gives each changed row its last value, and returns how many rows it
+    /// changed. No node may be running.
     pub async fn restore_rows(&self, rows: &dyn Rows) -> Result<usize, LogError> {
+        for decision in self.decisions() {
+            let Decision::Erased { traces } = decision else { continue };
+            for chunk in traces.chunks(ENTRIES_PER_BATCH) {
+                let mutations = chunk.iter().map(ErasureTrace::to_put).collect();
+                rows.write(Batch { mutations }).await?;
+            }
+        }
         let mut written = 0;
-        for history in &self.histories() {
-            let Some((_, last)) = last_change(history).filter(|(name, _)| self.missing.contains(name)) else {
+        for last in self.last_changes() {
+            if is_status(last) {
                 continue;
-            };
+            }
             let stored = last.current_value(rows).await?;
             if stored.as_ref() == Some(&last.value) {
                 continue;
@@ -223,6 +250,10 @@ impl Backlog {
         }
         Ok(())
     }
+}
+
+fn is_status(change: &RowChange) -> bool {
+    change.table == LoggedTable::Config && change.partition == status::PARTITION
 }
 
 /// The last of one row's changes, which are sorted by time. Clocks cannot order those that are close together;

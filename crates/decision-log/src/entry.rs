@@ -37,6 +37,7 @@ pub enum Decision {
         #[store(5)] session: SessionId,
         #[store(11)] seq: Seq,
         #[store(12)] key: u128,
+        /// `None` if release 0.6.0 logged it, which does not identify the content.
         #[store(17, level = 7)] thread: Option<SessionId>,
         /// As [`Redaction::fingerprints`], for the content of a received file.
         #[store(18, level = 7)] fingerprints: Bytes,
@@ -51,6 +52,39 @@ pub enum Decision {
     #[store(8)] PartyRemoved { #[store(5)] session: SessionId, #[store(16)] party: PartyId },
     /// The conversation was closed because its customer was blocked.
     #[store(9)] ClosedByBlock { #[store(5)] session: SessionId },
+    /// What an erasure has left to recognize a conversation's messages and content. The repeated erasure cannot
+    /// compute it from a backup that lacks them.
+    #[store(10, level = 7)] Erased { #[store(20)] traces: Vec<ErasureTrace> },
+}
+
+/// A row of `channel_addresses`. It has only keyed hashes, ids and times.
+#[derive(Clone, PartialEq, Eq, Row)]
+pub struct ErasureTrace {
+    #[store(1)]
+    partition: Bytes,
+    #[store(2)]
+    clustering: Bytes,
+    #[store(3)]
+    value: Bytes,
+    #[store(4)]
+    timestamp: u64,
+}
+
+impl ErasureTrace {
+    pub(super) fn from_put(mutation: Mutation) -> Option<Self> {
+        let Mutation::Put { table: Table::ChannelAddresses, partition, clustering, value, timestamp } =
+            mutation
+        else {
+            return None;
+        };
+        Some(Self { partition, clustering, value, timestamp: timestamp.cast_unsigned() })
+    }
+
+    pub(super) fn to_put(&self) -> Mutation {
+        let Self { partition, clustering, value, timestamp } = self.clone();
+        let timestamp = timestamp.cast_signed();
+        Mutation::Put { table: Table::ChannelAddresses, partition, clustering, value, timestamp }
+    }
 }
 
 /// A change to a contact. It holds none of the contact's values, because erasure does not reach the log.

@@ -19,7 +19,9 @@ mod writer;
 
 // The derive macros expand to `crate::codec`.
 pub use backlog::{Backlog, delete_receipts_since, is_store_behind, last_served_at};
-pub use entry::{ContactChange, Decision, LoggedTable, MergedThread, Redaction, RowChange, is_log_row};
+pub use entry::{
+    ContactChange, Decision, ErasureTrace, LoggedTable, MergedThread, Redaction, RowChange, is_log_row,
+};
 use holdfast_base::codec;
 use holdfast_store::rows::{ReadError, WriteError};
 pub use location::{LogLocation, StoreLog};

@@ -9,11 +9,11 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_runtime::{Backoff, Runtime, oneshot, watch};
 use holdfast_shard_api::StaffRouter;
-use holdfast_store::rows::{Batch, Rows};
+use holdfast_store::rows::{Batch, Mutation, Rows};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
-use crate::entry::{Decision, EntryName, last_served_row};
+use crate::entry::{Decision, EntryName, ErasureTrace, last_served_row};
 use crate::replica::share_entry;
 use crate::{LogError, LogLocation, StoreLog, last_served_at};
 
@@ -24,6 +24,9 @@ const PENDING_BYTES_MAX: usize = 128 << 20;
 const ENTRY_WEIGHT: usize = 4 << 10;
 /// From this storage level on, every release that can open the store has a log by default.
 const LOG_BY_DEFAULT_LEVEL: u32 = 7;
+/// Below this level, release 0.6.0 may restore the store, and would reject [`Decision::Erased`].
+const ERASED_LEVEL: u32 = 7;
+const TRACES_PER_ENTRY: usize = 1_024;
 
 /// A node's handle to the log.
 #[derive(Clone)]
@@ -124,6 +127,17 @@ impl DecisionLog {
     /// Logs a decision that the store already has.
     pub async fn record(&self, decision: &Decision) {
         self.record_at(self.0.runtime.now(), decision).await;
+    }
+
+    /// Logs an erasure's puts to `channel_addresses`, which a restore writes back.
+    pub async fn record_erasure(&self, rows: Vec<Mutation>) {
+        if !self.0.has_level(ERASED_LEVEL) {
+            return;
+        }
+        let traces: Vec<ErasureTrace> = rows.into_iter().filter_map(ErasureTrace::from_put).collect();
+        for chunk in traces.chunks(TRACES_PER_ENTRY) {
+            self.record(&Decision::Erased { traces: chunk.to_vec() }).await;
+        }
     }
 
     /// Like [`Self::record`], without waiting.

@@ -1,12 +1,12 @@
 //! Keyed hashes of redacted and erased text, by which it is found in later email (protocol rules R5 and E9).
 //! The hashes and their rows are part of the storage format.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_base::types::SessionId;
+use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::session::Head;
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::Hasher;
@@ -130,6 +130,10 @@ fn erased_with(session: SessionId) -> HashedSet {
     HashedSet::new("quotable", session.0)
 }
 
+fn unidentified_deletions() -> HashedSet {
+    HashedSet::new("unidentified", [0; 16])
+}
+
 impl Fingerprints {
     /// Those of this node's store.
     pub fn new(router: &dyn StaffRouter) -> Self {
@@ -215,6 +219,27 @@ impl Fingerprints {
         let set = redacted_in(head.thread_id());
         let members = set.members(&*self.rows).await?;
         Ok(members.into_iter().filter(|key| key.starts_with(&head.id.0)).map(|key| set.erase(key)).collect())
+    }
+
+    /// Stores that a file of this conversation was deleted at `at`, and has no fingerprint.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn store_unidentified(&self, session: SessionId, at: Time) -> Result<(), WriteError> {
+        let put = unidentified_deletions().insert([&session.0[..], &at.0.to_be_bytes()].concat());
+        self.rows.write(Batch { mutations: vec![put] }).await
+    }
+
+    /// The last time that [`Self::store_unidentified`] stored for each conversation.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn read_unidentified(&self) -> Result<BTreeMap<SessionId, Time>, ReadError> {
+        let read = |key: &Bytes| {
+            let (session, at) = key.split_first_chunk::<16>()?;
+            Some((SessionId(*session), Time(u64::from_be_bytes(*at.first_chunk::<8>()?))))
+        };
+        Ok(unidentified_deletions().members(&*self.rows).await?.iter().filter_map(read).collect())
     }
 
     /// The writes of what an answer to an erased conversation must not quote; `None` if it has expired.

@@ -47,7 +47,7 @@ use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use holdfast_shard_api::outbound::{ActionCall, Download, OutboundPort, OutboundResult, Request};
-use holdfast_store::rows::BoxFuture;
+use holdfast_store::rows::{BoxFuture, Mutation};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
@@ -167,6 +167,15 @@ impl OutboundPort for Outbound {
         if let Some(log) = self.0.decisions.get() {
             log.record_in_background(&Decision::Unsubscribed { session, kind, target });
         }
+    }
+
+    fn record_erasure(&self, traces: Vec<Mutation>) -> BoxFuture<()> {
+        let log = self.0.decisions.get().cloned();
+        Box::pin(async move {
+            if let Some(log) = log {
+                log.record_erasure(traces).await;
+            }
+        })
     }
 
     fn record_unsend(

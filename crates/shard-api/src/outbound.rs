@@ -13,7 +13,7 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
-use holdfast_store::rows::BoxFuture;
+use holdfast_store::rows::{BoxFuture, Mutation};
 
 use crate::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 
@@ -39,6 +39,11 @@ pub trait OutboundPort: Send + Sync + 'static {
 
     /// Notes outside the store that a customer has stopped a target's notifications. It must not block.
     fn record_unsubscribe(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
+
+    /// Notes outside the store the rows by which an erased conversation's messages and content are recognized.
+    fn record_erasure(&self, _traces: Vec<Mutation>) -> BoxFuture<()> {
+        Box::pin(std::future::ready(()))
+    }
 
     /// Notes outside the store that the channel event `id` has unsent the message `of`.
     fn record_unsend(

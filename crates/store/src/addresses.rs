@@ -193,14 +193,20 @@ impl AddressBook {
         session: SessionId,
         now: Time,
     ) -> Result<(), AddressError> {
-        let put = Mutation::Put {
+        let put = self.put_parent(channel, id, session, now);
+        Ok(self.rows.write(Batch { mutations: vec![put] }).await?)
+    }
+
+    /// The write of [`Self::store_parent`].
+    #[must_use]
+    pub fn put_parent(&self, channel: &str, id: &str, session: SessionId, now: Time) -> Mutation {
+        Mutation::Put {
             table: Table::ChannelAddresses,
             partition: self.parent_partition(channel, id),
             clustering: PARENT,
             value: Bytes::copy_from_slice(&session.0),
             timestamp: i64::MAX / 2 - now.0.cast_signed(),
-        };
-        Ok(self.rows.write(Batch { mutations: vec![put] }).await?)
+        }
     }
 
     /// The conversation that was stored for a message id.

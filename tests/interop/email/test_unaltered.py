@@ -350,27 +350,53 @@ class Restore(unittest.TestCase):
             own.wait(pending, type="attachment_failed")
             self.assertEqual(own.events(pending, kind="file"), [])
 
-    def test_email_that_follows_an_erasure_is_kept_when_a_restore_repeats_the_erasure(self):
+    def test_email_that_follows_an_erasure_is_kept_without_the_erased_content_by_every_restore(self):
+        def wait_for_certificate(request):
+            path = f"/v1/admin/erasures/{request['id']}"
+            until("the erasure", lambda: own.call(path)["status"] == "complete")
+
+        def restore(*options):
+            """Returns the texts of the emails that are read again, with their quotes."""
+            own.stop()
+            shutil.rmtree(data)
+            shutil.copytree(backup, data)
+            command = [BINARY, "store", "restore", "--data", "data", *options]
+            subprocess.run(command, cwd=own.directory, env=own.env, check=True, capture_output=True)
+            own.start()
+            for record in export["records"] if options else []:
+                own.call("/v1/admin/erasure-replay", record, listener="ops")
+                wait_for_certificate(record["erasure"]["request"])
+            until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
+            until("the emails", lambda: len(sessions()) == 2 and not servers.count("outage"), 20)
+            return sorted(own.wait(it, type="message", email=True)[0]["text"].strip() for it in sessions())
+
+        def sessions():
+            return {it["session"] for it in own.records()} - set(erased)
+
         with Node(servers, TABLES + channel(servers, "outage", service="team")) as own:
             data, backup = own.directory / "data", own.directory / "backup"
             deliver(compose("returning", "Forget me"), mailbox="outage")
-            erased = own.session("returning")
+            erased = [own.session("returning")]
             own.stop()
             shutil.copytree(data, backup)
             own.start()
-            target = {"session": erased, "reference": "R", "confirmed_count": 1}
-            erasure = f"/v1/admin/erasures/{own.call('/v1/admin/erasures', target)['id']}"
-            until("the erasure", lambda: own.call(erasure)["status"] == "complete")
+            lost = attach(compose("lost", "I have quokkitis"), b"D<D<<QUOKKA")
+            deliver(lost, mailbox="outage")
+            erased.append(own.session("lost"))
+            targets = [{"session": it, "reference": "R", "confirmed_count": 1} for it in erased]
+            for request in [own.call("/v1/admin/erasures", it) for it in targets]:
+                wait_for_certificate(request)
             # IMAP has arrival times in whole seconds.
             arrived = int(time.time()) + 1
             own.stop()
             until("the next second", lambda: time.time() > arrived)
             servers.place("outage", compose("returning", "A new question"), arrived)
-            shutil.rmtree(data)
-            backup.rename(data)
-            restore = [BINARY, "store", "restore", "--data", "data"]
-            subprocess.run(restore, cwd=own.directory, env=own.env, check=True, capture_output=True)
-            own.start()
-            until("the release", lambda: own.call("/v1/admin/store/release", {}, listener="ops"))
-            (session,) = until("the email", lambda: {it["session"] for it in own.records()} - {erased}, 20)
-            self.assertEqual(until("its text", lambda: own.texts(session)), ["A new question"])
+            answer = compose("lost", "An answer\nI have quokkitis", parent=lost)
+            servers.place("outage", attach(answer, b"D<D<<QUOKKA"), arrived)
+            for _ in range(2):
+                question, answer = restore()
+                self.assertEqual(question, "A new question")
+                self.assertNotIn("quokkitis", answer)
+                self.assertIn("[File with erased or redacted content removed]", answer)
+            export = own.call("/v1/admin/erasure-export", listener="ops")
+            self.assertEqual(restore("--without-log")[0], "A new question")

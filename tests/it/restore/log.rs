@@ -19,7 +19,7 @@ use crate::support::node::{API_KEY, NodePlan, center, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
-fn entries(path: &Path) -> BTreeSet<PathBuf> {
+pub(super) fn entries(path: &Path) -> BTreeSet<PathBuf> {
     let Ok(listed) = fs::read_dir(path) else { return BTreeSet::from([path.to_owned()]) };
     listed.flatten().flat_map(|entry| entries(&entry.path())).collect()
 }

@@ -19,10 +19,10 @@ use std::process::Command;
 use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
-use self::log::all_logged;
+use self::log::{all_logged, entries};
 use self::story::{BackupRound, chat_with_message, closed_chat, erase_contact, get, hold, post};
 use crate::api::outbound::smtp_server;
-use crate::support::node::{API_KEY, NodePlan, holdfast, run};
+use crate::support::node::{API_KEY, NodePlan, center, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{self, Agent, Node};
 
@@ -174,9 +174,21 @@ async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned(
     expect_command(&node, "store restore --without-log", 0, "signed out").await;
     node.start_again().await;
     expect_command(&node, "store release", 0, "running").await;
+    let tag = node.ops_request("GET", "/v1/config").send().await.etag;
+    let longer = center() + &"\n# A comment.".repeat(2_000);
+    node.ops_request("PUT", "/v1/config").header("if-match", &tag).text(longer).send().await.ok_json();
     all_logged(&node).await;
 
-    restore(&mut node, "backup").await;
+    // Without the configuration's text, the first run fails after it has written rows back.
+    replace_store(&mut node, "backup");
+    let logged = entries(&node.scratch_dir().join(LOG_DIR));
+    let largest = logged.into_iter().max_by_key(|path| path.metadata().unwrap().len()).unwrap();
+    let aside = node.scratch_dir().join("aside");
+    fs::rename(&largest, &aside).unwrap();
+    expect_command(&node, "store restore", 1, "newest configuration cannot be read").await;
+    fs::rename(&aside, &largest).unwrap();
+    expect_command(&node, "store restore", 0, "signed out").await;
+    node.start_again().await;
     assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
 }
 

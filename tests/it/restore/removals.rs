@@ -1,12 +1,22 @@
 //! What customers and staff removed after a backup stays removed.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
+use bytes::Bytes;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_decision_log::{Decision, DecisionLog, LogLocation};
+use holdfast_files::backend::open_directory;
 use holdfast_provider_simulator::{Action, Kind, Simulator};
+use holdfast_runtime::SystemRuntime;
+use holdfast_shard::generation::read_cluster;
+use holdfast_store::rows::embedded;
+use holdfast_store::status::StatusCell;
 use serde_json::{Value, json};
 
+use super::log::all_logged;
 use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, post, text};
-use super::{LOG_DIR, LOG_VARIABLE, back_up, restore};
+use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, restore};
 use crate::admin::accounts::enable_second_factor;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::agent::PASSWORD;
@@ -148,6 +158,70 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
     newcomer.text("I am back").await;
     assert_ne!(session_with_text(&node, "I am back").await, forgotten);
+}
+
+/// Logs, as release 0.6.0 does, the deletion of a file that the backup lacks.
+async fn log_deletion_without_fingerprint(node: &Node, session: &str) {
+    let [backup, other, directory] = ["backup", "other", LOG_DIR].map(|name| node.scratch_dir().join(name));
+    copy(&backup, &other);
+    let rows = embedded::open(embedded::Options::new(other)).expect("the store");
+    let secret = read_cluster(&*rows).await.expect("a read").expect("a cluster").secret;
+    let location = LogLocation::new(open_directory(&directory).expect("the log").0, "");
+    let log = DecisionLog::new(location, false, rows.clone(), SystemRuntime::start());
+    let _opened = log.open(&secret, StatusCell::default());
+    log.record_in_background(&Decision::FileRemoved {
+        session: SessionId::parse(session).expect("an id"),
+        seq: Seq(99),
+        key: 1,
+        thread: None,
+        fingerprints: Bytes::new(),
+        merged: Vec::new(),
+    });
+    log.flush_within(Duration::from_secs(30)).await;
+    rows.close();
+}
+
+/// The file notice or the failure of a conversation's attachment.
+async fn download_result(node: &Node, session: &str) -> Value {
+    until("the download", || async {
+        let page = get(node, &format!("sessions/{session}/events")).await.ok_json();
+        let is_result = |event: &&Value| event["kind"] == "file" || event["type"] == "attachment_failed";
+        page["events"].as_array()?.iter().find(is_result).cloned()
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_deleted_attachment_is_not_stored_again_whichever_release_logged_its_deletion() {
+    let simulator = Simulator::start(0, 1).await.unwrap();
+    let tables = [
+        center(),
+        "[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\n".to_owned(),
+        simulator.messaging_toml(),
+        simulator.channel_toml(Kind::WhatsApp, "inbox"),
+    ];
+    let mut node = NodePlan::new().center(&tables.join("\n")).env(LOG_VARIABLE, LOG_DIR).start().await;
+    simulator.set_nodes(&[node.public_url()]).unwrap();
+    let [ada, bob] = [1, 2].map(|number| simulator.phone(Kind::WhatsApp, number));
+    let picture = || Action::file("a.webp", "image/webp", b"RIFF\x1a\0\0\0WEBPVP8L\x0d\0\0\0");
+    ada.text("From Ada").await;
+    let current = session_with_text(&node, "From Ada").await;
+    bob.text("From Bob").await;
+    let previous = session_with_text(&node, "From Bob").await;
+    back_up(&mut node, "backup").await;
+
+    ada.send(picture()).await;
+    let seq = download_result(&node, &current).await["seq"].take();
+    staff(&node, "DELETE", &format!("sessions/{current}/files/{seq}")).send().await.ok_json();
+    all_logged(&node).await;
+    log_deletion_without_fingerprint(&node, &previous).await;
+    restore(&mut node, "backup").await;
+
+    for (phone, session) in [(ada, current), (bob, previous)] {
+        let redelivering = phone.backdated(Duration::from_secs(300));
+        redelivering.send(picture()).await;
+        assert_eq!(download_result(&node, &session).await["why"], "not_allowed");
+    }
 }
 
 #[tokio::test]

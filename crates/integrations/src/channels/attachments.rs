@@ -13,6 +13,7 @@ use holdfast_files::FileCopy;
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::outbound::Download;
+use holdfast_store::status::RestorePhase;
 
 use super::jobs::AttemptOutput;
 use super::transport::Chunks;
@@ -24,6 +25,7 @@ const BACKOFF_SECS: [u64; 4] = [1, 5, 30, 120];
 /// Retries for an email attachment. A file in a mailbox does not expire, so after these retries the
 /// attachment stays pending, and the conversation's owner starts the download again.
 const EMAIL_RETRIES: usize = 3;
+const REPLAY_POLL_INTERVAL: Duration = Duration::from_millis(100);
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(600);
 /// The key in `MediaRef::details` that holds the provider's media kind, such as `voice`.
 const MEDIA_KIND_KEY: &str = "kind";
@@ -83,6 +85,10 @@ impl Channels {
         let is_email = download.media.details.contains_key(email::CHANNEL_DETAIL);
         if is_email {
             self.await_restore_release().await;
+        }
+        // The replay may yet reject the file. A provider's file expires, so it does not wait for the release.
+        while self.router.journals().status().get().phase == RestorePhase::Replaying {
+            self.runtime.sleep(REPLAY_POLL_INTERVAL).await;
         }
         let mut backoff =
             BACKOFF_SECS.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF_SECS.len() });

@@ -34,15 +34,15 @@ pub(super) struct ErasePermit<'a> {
     next_batch: MutexGuard<'a, Duration>,
     /// Set while a restore repeats a complete erasure. Any hold on its data was placed after the data was gone.
     pub ignores_holds: bool,
-    /// When that erasure had finished.
-    pub first_erased_at: Option<Time>,
+    /// The time of the running request.
+    pub requested_at: Option<Time>,
 }
 
 impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
     pub(super) async fn erase_permit(&self) -> ErasePermit<'_> {
         let next_batch = self.next_batch_at.lock().await;
-        let turn = ErasePermit { job: self, next_batch, ignores_holds: false, first_erased_at: None };
+        let turn = ErasePermit { job: self, next_batch, ignores_holds: false, requested_at: None };
         turn.keep_pace().await;
         turn
     }
@@ -124,7 +124,7 @@ impl ErasePermit<'_> {
         let entry = BatchEntry {
             subject: subject.clone(),
             cause: if is_erased { ErasureCause::Repair } else { cause },
-            first_erased_at: self.first_erased_at,
+            requested_at: self.requested_at,
         };
         let is_held = !is_erased && coverage.covers(subject).await?;
         Ok((!is_held).then_some(entry))
@@ -222,7 +222,7 @@ impl Job {
         earlier_steps?;
         match entry.subject.clone() {
             Subject::Conversation { session } => {
-                match self.eraser.erase_as_of(JournalId::Session(session), entry.first_erased_at).await {
+                match self.eraser.erase_as_of(JournalId::Session(session), entry.requested_at).await {
                     Ok(_) => Ok(true),
                     Err(error) => Err(failure(
                         format!("erasing conversation {session}"),

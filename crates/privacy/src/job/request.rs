@@ -67,7 +67,7 @@ impl Job {
             !request.certificates.is_empty() && request.held_count == 0 && !request.is_contact_held;
         turn.ignores_holds =
             was_complete && self.privacy.source.status().get().phase == RestorePhase::Replaying;
-        turn.first_erased_at = request.finished_at.filter(|_| turn.ignores_holds);
+        turn.requested_at = Some(request.requested_at);
         let sessions = self.privacy.sessions_of(&request).await?;
         self.erase_sessions(turn, &mut request, &sessions).await?;
         let tally = self.inspect(turn, &sessions).await?;

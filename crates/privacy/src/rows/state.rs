@@ -120,9 +120,9 @@ pub struct BatchEntry {
     pub subject: Subject,
     #[store(2)]
     pub cause: ErasureCause,
-    /// When the request that a restore repeats had finished.
+    /// `None` for retention.
     #[store(3, level = 7)]
-    pub first_erased_at: Option<Time>,
+    pub requested_at: Option<Time>,
 }
 
 /// A request that the job has to work on, now or after a hold is released.

@@ -38,7 +38,7 @@ pub struct ErasureRequest {
     pub stub: Option<Stub>,
     /// See [`Eraser::erase_as_of`].
     #[peer(4)]
-    pub first_erased_at: Option<Time>,
+    pub requested_at: Option<Time>,
 }
 
 /// The result of [`Eraser::purge_search`].
@@ -65,12 +65,12 @@ pub trait Eraser: Send + Sync + 'static {
         self.erase_as_of(journal, None)
     }
 
-    /// Like [`Self::erase`]. If a restore has undone an erasure, messages sent after `first_erased_at` do not
-    /// count as redeliveries (rule E8).
+    /// Like [`Self::erase`], for a request. If the store was restored since `requested_at`, the stub does not
+    /// get the time of this repetition (rule E8).
     fn erase_as_of(
         &self,
         journal: JournalId,
-        first_erased_at: Option<Time>,
+        requested_at: Option<Time>,
     ) -> BoxFuture<Result<Marker, RequestError>>;
 
     /// Like [`Self::erase`], for a marker from another store. The marker and the stub are used unless this store

@@ -10,7 +10,7 @@ use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::JournalId;
 
 pub use self::inventory::Inventory;
-pub use self::stub::Stub;
+pub use self::stub::{Stub, put_first_end, read_first_end};
 use crate::journal::{Unreadable, keys};
 use crate::reading::{self, EndProof};
 use crate::rows::{Mutation, ReadError, Rows, Table};

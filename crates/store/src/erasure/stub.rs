@@ -2,14 +2,44 @@
 
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
 use holdfast_base::codec::Row;
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_domain::stored::encode_head;
 
 use super::ERASURE_TIMESTAMP;
+use crate::journal::keys::parse_number;
 use crate::journal::record::put_head;
-use crate::rows::Mutation;
+use crate::reading;
+use crate::rows::{Mutation, ReadError, Rows, Table};
+
+fn first_end_partition(id: SessionId) -> Bytes {
+    [&b"first end"[..], &id.0].concat().into()
+}
+
+/// The row with the time of a conversation's last event when it was first erased. It is only logged, and a
+/// restore writes it. The earliest time wins.
+#[must_use]
+pub fn put_first_end(id: SessionId, at: Time) -> Mutation {
+    Mutation::Put {
+        table: Table::ChannelAddresses,
+        partition: first_end_partition(id),
+        clustering: Bytes::from_static(b"at"),
+        value: Bytes::copy_from_slice(&at.0.to_be_bytes()),
+        timestamp: i64::MAX / 2 - at.0.cast_signed(),
+    }
+}
+
+/// Reads the row of [`put_first_end`].
+///
+/// # Errors
+/// The store does not respond.
+pub async fn read_first_end(rows: &dyn Rows, id: SessionId) -> Result<Option<Time>, ReadError> {
+    let found =
+        reading::partition(rows, Table::ChannelAddresses, first_end_partition(id), Bytes::new()).await?;
+    Ok(found.first().map(|row| Time(parse_number(&row.value))))
+}
 
 /// The fields of a head that an erasure keeps. None of them describes the customer. The default value is used
 /// for a conversation that has no stored data.

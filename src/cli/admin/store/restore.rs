@@ -110,7 +110,7 @@ impl Restore {
         Ok(pause)
     }
 
-    /// Writes back the logged rows, and returns the entries that it omitted.
+    /// Writes back the logged rows, and returns the entries that it omitted and the logged status.
     async fn write_back(
         &self,
         settings: &Settings,
@@ -118,7 +118,7 @@ impl Restore {
         log: &StoreLog,
         pause: Option<BackupPause>,
         replay_from: Time,
-    ) -> anyhow::Result<Backlog> {
+    ) -> anyhow::Result<(Backlog, Option<StoreStatus>)> {
         if !log.exists().await? || log.days().await?.is_empty() {
             bail!(
                 "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
@@ -167,7 +167,7 @@ impl Restore {
             "the log's newest configuration cannot be read; put the backup in place again, and run this \
              command with the complete log or with --without-log",
         )?;
-        Ok(abandoned)
+        Ok((abandoned, backlog.logged_status()?))
     }
 
     /// Returns the backup's generation.
@@ -184,12 +184,12 @@ impl Restore {
         }
         let pause = self.reconcile(settings, rows, cluster.shard_count).await?;
         let replay_from = StoreStatus::read(rows).await?.replay_from;
-        let abandoned = match &location {
+        let (abandoned, logged_status) = match &location {
             Some(location) => {
                 self.write_back(settings, rows, &location.store_log(&cluster.secret), pause, replay_from)
                     .await?
             }
-            None => Backlog::default(),
+            None => (Backlog::default(), None),
         };
         let now = SystemRuntime::start().now();
         let has_log = location.is_some();
@@ -205,7 +205,10 @@ impl Restore {
             to: now,
         };
         let begin = move |status: &mut StoreStatus| {
-            // The status that was written back may be from a restore that abandoned entries.
+            if let Some(logged) = &logged_status {
+                status.clone_from(logged);
+            }
+            // The logged status may be from a restore that abandoned entries.
             status.replay_from = replay_from;
             status.begin_restore(random_secret(), lost, has_log);
             status.timestamp_base = Some(now);

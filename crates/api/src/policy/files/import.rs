@@ -6,18 +6,18 @@ use axum::body::Body;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{Audience, MessageId, Seq, SessionId, Time};
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::content_type;
 use holdfast_files::{FileCopy, Upload};
-use holdfast_history::fingerprints::Fingerprints;
 use holdfast_integrations::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::outbound::Download;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 
+use super::restored::reject_deleted;
 use super::serve::truncate_name;
 use super::upload::{NewFile, ReceivedFile, count, receive, submit_notice, uploaded_file_id};
 use super::{UploadRules, file_store};
@@ -79,7 +79,7 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
             }
         };
     let file_id = FileId { key: upload.copy.key, sha256, is_scanned: scanned };
-    if let Err(problem) = reject_deleted(state, summary.head.thread_id(), &file_id).await {
+    if let Err(problem) = reject_deleted(state, download, summary.head.thread_id(), &file_id).await {
         upload.discard().await;
         return Err(problem);
     }
@@ -92,17 +92,6 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
     };
     let file = NewFile { principal: Principal::from_actor(Actor::System), ..file };
     report_stored_file(state, &file, stored, upload, admission.rules.keep).await
-}
-
-/// A restored backup may still await the download of a file that was deleted since.
-async fn reject_deleted(state: &ApiState, thread: SessionId, file: &FileId) -> Result<(), Problem> {
-    let Some(router) = state.node_router.get().filter(|it| it.center().has_mailbox()) else { return Ok(()) };
-    let prints = Fingerprints::new(&**router);
-    let removed = prints.read_redacted(thread).await.map_err(|_| Code::Unknown)?;
-    if prints.compute(&file.sha256_hex()).is_some_and(|it| removed.contains(&it)) {
-        return Err(Code::NoFile.into());
-    }
-    Ok(())
 }
 
 /// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this

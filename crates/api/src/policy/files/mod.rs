@@ -10,6 +10,7 @@ pub mod import;
 mod masking;
 pub mod relay;
 mod renewal;
+mod restored;
 mod serve;
 mod upload;
 
@@ -23,6 +24,7 @@ use holdfast_domain::session::RecordState;
 use holdfast_files::Files;
 use holdfast_shard_api::{Principal, Summary};
 use holdfast_text::masking::Masks;
+pub use restored::withhold_unidentified;
 use serde::{Deserialize, Serialize};
 pub use serve::{Link, download, link, remove, replay_removal};
 pub(crate) use serve::{SharedFileInfo, text_for_staff};

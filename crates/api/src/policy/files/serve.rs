@@ -18,6 +18,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::{content_type, is_inline_image, is_playable};
 use holdfast_files::{FileCopy, Files, FilesError};
+use holdfast_history::fingerprints::Fingerprints;
 use holdfast_history::related::Relation;
 use holdfast_shard_api::{Principal, RequestError};
 use serde::Serialize;
@@ -100,7 +101,8 @@ impl SharedFileInfo {
         session: SessionId,
         seq: Seq,
     ) -> Result<Decision, Problem> {
-        let permit = match state.node_router.get().filter(|_| self.is_from_channel) {
+        let router = state.node_router.get().filter(|_| self.is_from_channel);
+        let permit = match router {
             Some(router) => RedactPermit::internal(router, session, Actor::System).await?,
             None => None,
         };
@@ -110,9 +112,9 @@ impl SharedFileInfo {
             }
             None => Vec::new(),
         };
-        let (thread, fingerprints) =
-            permit.map(|it| it.suppression_entry(&[self.id.sha256_hex()].into())).unzip();
-        let fingerprints = fingerprints.unwrap_or_default();
+        let thread = Some(permit.map_or(session, |it| it.thread()));
+        let print = router.and_then(|it| Fingerprints::new(&**it).compute(&self.id.sha256_hex()));
+        let fingerprints = print.map(|it| it.to_bytes()).unwrap_or_default().into();
         Ok(Decision::FileRemoved { session, seq, key: self.id.key, thread, fingerprints, merged })
     }
 }

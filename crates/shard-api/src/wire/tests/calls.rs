@@ -80,8 +80,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
     let marker = Some(Marker { event_count: 9, file_count: 2 });
     let stub = Some(Stub::default());
-    let erasure =
-        ErasureRequest { journal: JournalId::Session(SESSION), marker, stub, first_erased_at: None };
+    let erasure = ErasureRequest { journal: JournalId::Session(SESSION), marker, stub, requested_at: None };
     let calls = [
         ("page", Request::Page { principal: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),
         ("summary", Request::Summary { principal: a_supervisor(), session: SESSION }),

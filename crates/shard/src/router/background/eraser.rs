@@ -145,9 +145,9 @@ impl Eraser for NodeEraser {
     fn erase_as_of(
         &self,
         journal: JournalId,
-        first_erased_at: Option<Time>,
+        requested_at: Option<Time>,
     ) -> BoxFuture<Result<Marker, RequestError>> {
-        let request = ErasureRequest { journal, marker: None, stub: None, first_erased_at };
+        let request = ErasureRequest { journal, marker: None, stub: None, requested_at };
         Box::pin(self.clone().erase_and_unlink(request))
     }
 
@@ -158,7 +158,7 @@ impl Eraser for NodeEraser {
         stub: Option<Head>,
     ) -> BoxFuture<Result<Marker, RequestError>> {
         let stub = stub.as_ref().map(Stub::from_head);
-        let request = ErasureRequest { journal, marker: Some(marker), stub, first_erased_at: None };
+        let request = ErasureRequest { journal, marker: Some(marker), stub, requested_at: None };
         Box::pin(self.clone().erase_and_unlink(request))
     }
 

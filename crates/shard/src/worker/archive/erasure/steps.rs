@@ -11,7 +11,7 @@ use holdfast_shard_api::background::SourceError;
 use holdfast_shard_api::background::erasure::ErasureRequest;
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::changes::{self, Change, ChangeState, Subject};
-use holdfast_store::erasure::{Inventory, Marker, Stub, message_ids};
+use holdfast_store::erasure::{Inventory, Marker, Stub, message_ids, put_first_end, read_first_end};
 use holdfast_store::journal::record;
 use holdfast_store::reading;
 use holdfast_store::rows::{Mutation, ReadError};
@@ -33,6 +33,7 @@ pub(super) struct MarkedErasure {
     erasure: Erasure,
     marker: Marker,
     inventory: Inventory,
+    first_end: Option<Time>,
 }
 
 fn unavailable(error: &ReadError) -> RequestError {
@@ -49,28 +50,55 @@ impl Erasure {
         let inventory = inventory.ok_or(Rejection::SessionOpen)?;
         let marker =
             inventory.stored_marker.or(inventory.record_marker).or(self.request.marker).unwrap_or_default();
-        self.store_message_ids(&inventory).await;
-        self.store_fingerprints(&inventory).await?;
+        let first_end = self.first_end(&inventory).await.map_err(|error| unavailable(&error))?;
+        let mut traces = self.store_message_ids(&inventory).await;
+        traces.extend(self.store_fingerprints(&inventory).await?);
+        // A restore does not repeat retention.
+        if let Some(head) = inventory.heads.first()
+            && inventory.stored_marker.is_none()
+            && !self.services.has_expired(head)
+        {
+            let end = first_end.unwrap_or(head.last_event_at);
+            traces.extend(head.channel.is_some().then(|| put_first_end(head.id, end)));
+            self.services.outbound.record_erasure(traces).await;
+        }
         self.store(vec![marker.put(id)]).await;
-        Ok(MarkedErasure { erasure: self, marker, inventory })
+        Ok(MarkedErasure { erasure: self, marker, inventory, first_end })
     }
 
-    /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8).
-    async fn store_message_ids(&self, inventory: &Inventory) {
-        let Some(head) = inventory.heads.first() else { return };
+    /// After a restore, the erasure has ended the conversation a second time. Returns when it first ended, as
+    /// the decision log has it, or else the time of the request (rule E8).
+    async fn first_end(&self, inventory: &Inventory) -> Result<Option<Time>, ReadError> {
+        let restored_at = self.services.status.get().restored_at;
+        let requested_at = self.request.requested_at.filter(|at| restored_at > Some(*at));
+        let Some(head) = inventory.heads.first().filter(|head| requested_at.is_some() && !head.erased) else {
+            return Ok(None);
+        };
+        Ok(read_first_end(&*self.services.rows, head.id).await?.or(requested_at))
+    }
+
+    /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8). Returns
+    /// the rows.
+    async fn store_message_ids(&self, inventory: &Inventory) -> Vec<Mutation> {
+        let Some(head) = inventory.heads.first() else { return Vec::new() };
         let thread = head.thread.unwrap_or(head.id);
         let now = self.services.runtime.now();
-        for ids in inventory.provider_message_ids.chunks(IDS_PER_WRITE) {
-            let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
-            self.store(rows).await;
+        let rows: Vec<Mutation> = inventory
+            .provider_message_ids
+            .iter()
+            .filter_map(|id| message_ids::put(thread, id, now))
+            .collect();
+        for chunk in rows.chunks(IDS_PER_WRITE) {
+            self.store(chunk.to_vec()).await;
         }
+        rows
     }
 
     /// Lets an answer by email be cleaned of the conversation's content (rule E9). Retention keeps no
-    /// fingerprints.
-    async fn store_fingerprints(&self, inventory: &Inventory) -> Result<(), RequestError> {
+    /// fingerprints. Returns the rows that this needs.
+    async fn store_fingerprints(&self, inventory: &Inventory) -> Result<Vec<Mutation>, RequestError> {
         let Inventory { heads, quotable, .. } = inventory;
-        let Some(head) = heads.first() else { return Ok(()) };
+        let Some(head) = heads.first() else { return Ok(Vec::new()) };
         let center = self.services.centers.current();
         let channel = head.channel.as_deref().and_then(|name| center.configured_channel(name));
         let is_emailed = quotable.has_email_target || channel.is_some_and(|it| it.mailbox().is_some());
@@ -87,15 +115,17 @@ impl Erasure {
         for rows in rows.chunks(IDS_PER_WRITE) {
             self.store(rows.to_vec()).await;
         }
-        // The ids of an email with a topic were stored when it arrived.
-        let Some(channel) = head.channel.as_ref().filter(|_| is_kept && head.topic().is_none()) else {
-            return Ok(());
-        };
+        let Some(channel) = head.channel.as_ref().filter(|_| is_kept) else { return Ok(rows) };
         let book = AddressBook::new(self.services.rows.clone(), self.services.hasher.clone());
         for id in &quotable.message_ids {
-            book.store_parent(channel, id, head.id, self.services.runtime.now()).await?;
+            let put = book.put_parent(channel, id, head.id, self.services.runtime.now());
+            // The ids of an email with a topic were stored when it arrived.
+            if head.topic().is_none() {
+                self.store(vec![put.clone()]).await;
+            }
+            rows.push(put);
         }
-        Ok(())
+        Ok(rows)
     }
 
     /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
@@ -169,8 +199,8 @@ impl MarkedErasure {
         }
         let imported = self.erasure.request.stub.clone();
         let mut stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
-        if let Some(first_erased_at) = self.erasure.request.first_erased_at {
-            stub.cap_last_event(first_erased_at);
+        if let Some(first_end) = self.first_end {
+            stub.cap_last_event(first_end);
         }
         let head = stub.clone().into_head(session);
         let mut rows = vec![stub.put(session)];
