@@ -206,7 +206,7 @@ impl Backlog {
         last.filter(|(name, _)| self.missing.contains(name)).map(|(_, change)| change).collect()
     }
 
-    /// The last value of the `status` row, which [`Self::restore_rows`] leaves to the caller: the backup's own
+    /// The last value of the `status` row, which [`Self::restore_rows`] leaves to the caller. The backup's
     /// value determines what is replayed, so an interrupted restore must still find it.
     pub fn logged_status(&self) -> Result<Option<StoreStatus>, LogError> {
         let last = self.last_changes().into_iter().find(|change| is_status(change));

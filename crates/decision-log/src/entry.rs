@@ -52,7 +52,7 @@ pub enum Decision {
     #[store(8)] PartyRemoved { #[store(5)] session: SessionId, #[store(16)] party: PartyId },
     /// The conversation was closed because its customer was blocked.
     #[store(9)] ClosedByBlock { #[store(5)] session: SessionId },
-    /// What an erasure has left to recognize a conversation's messages and content. The repeated erasure cannot
+    /// What an erasure has left to recognize a conversation's messages and content. A repetition cannot
     /// compute it from a backup that lacks them.
     #[store(10, level = 7)] Erased { #[store(20)] traces: Vec<ErasureTrace> },
 }

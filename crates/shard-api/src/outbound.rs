@@ -40,7 +40,7 @@ pub trait OutboundPort: Send + Sync + 'static {
     /// Notes outside the store that a customer has stopped a target's notifications. It must not block.
     fn record_unsubscribe(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
 
-    /// Notes outside the store the rows by which an erased conversation's messages and content are recognized.
+    /// Notes outside the store the rows that recognize an erased conversation's messages and content.
     fn record_erasure(&self, _traces: Vec<Mutation>) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
