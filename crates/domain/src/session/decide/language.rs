@@ -124,9 +124,14 @@ impl DecisionBuilder<'_> {
         let routing = rules.center.rules.all().iter().map(|(_, rule)| rule);
         let routing: Vec<&Rule> = routing.filter(|it| !it.disabled && it.routes_by_language()).collect();
         let mut budget = Budget::default();
+        // A rule moves only an unassigned conversation, and may say so in its conditions.
+        let mut unassigned = state.clone();
+        if let Some(inbox) = &mut unassigned.inbox.current {
+            inbox.assignee = None;
+        }
         // In the inbox the last rule decides. One with `words` acts only on its own message.
         let matching = routing.iter().rfind(|rule| {
-            rule.words.is_empty() && state.matches_rule(rule, rules, self.now, &mut budget) == Ok(true)
+            rule.words.is_empty() && unassigned.matches_rule(rule, rules, self.now, &mut budget) == Ok(true)
         });
         let previous =
             guess.previous.clone().filter(|_| routing.iter().all(|rule| rule.queue != guess.previous));

@@ -230,6 +230,17 @@ fn an_inbox_conversation_leaves_the_queue_of_a_wrong_guess_unless_a_person_has_i
 }
 
 #[test]
+fn the_assignee_of_a_wrong_guess_does_not_hide_a_rule_for_unassigned_conversations() {
+    let mut play = guessed_into_inbox();
+    let text = RULES.replace(r#"queue = "billing""#, r#"assignment = "unassigned", queue = "billing""#);
+    play.center.rules = parse(&[Source { name: "center.toml", text: &text }]).unwrap().rules;
+    play.ask(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed: play.session.seq() });
+    assert!(play.session.inbox_assignee().is_some(), "{}", play.output);
+    send(&mut play, FINNISH);
+    assert_eq!((play.session.language(), play.session.last_queue()), ("fi", Some("billing")));
+}
+
+#[test]
 fn an_inbox_conversation_follows_each_guess_and_keeps_its_wait() {
     let mut play = guessed_into_inbox();
     let wait_start = |play: &Harness| play.session.inbox().unwrap().wait.map(|wait| wait.since);
