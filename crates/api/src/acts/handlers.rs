@@ -181,12 +181,16 @@ pub async fn resend(
     ops::submit_act(&state, author.principal, author.session, (id, None), act).await
 }
 
-/// Retract one of your own messages
+/// Retract one of your own messages, or undo a snooze
 ///
 /// On a messaging channel, this cancels a message from any author that is still waiting to be sent. The first
 /// event of a whole email stands for all of its parts, and for the completion or snooze that came with it.
+///
+/// In the team inbox, the `seq` that `park` returned undoes that snooze, until it ends or somebody replies.
+/// The assignee, the wait and an earlier snooze return. Any agent of the team may undo it.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/retract", tag = "work",
-    request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
+    request_body = bodies::Bare,
+    params(("seq" = u64, Path, description = "The seq of the message or the snooze.")),
     responses((status = 200, body = Written), (status = 404, description = "no_message"),
         (status = 409, description = "already_sent"), (status = 410, description = "retract_expired")))]
 pub async fn retract(
