@@ -11,6 +11,7 @@ use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::erasure::{self, Marker};
 use holdfast_store::rows::ReadError;
+use holdfast_store::status::RestorePhase;
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
@@ -189,6 +190,7 @@ impl Holds for Privacy {
 pub(crate) struct HoldCoverage<'a> {
     privacy: &'a Privacy,
     holds: ActiveHolds,
+    is_replay: bool,
     /// Whether each thread is covered, so that it is read once for all its conversations.
     covered_threads: Mutex<BTreeMap<SessionId, Arc<OnceCell<bool>>>>,
 }
@@ -196,7 +198,13 @@ pub(crate) struct HoldCoverage<'a> {
 impl<'a> HoldCoverage<'a> {
     /// For one batch of checks: it does not notice later links.
     pub fn new(privacy: &'a Privacy, holds: ActiveHolds) -> Self {
-        Self { privacy, holds, covered_threads: Mutex::default() }
+        Self { privacy, holds, is_replay: false, covered_threads: Mutex::default() }
+    }
+
+    /// While a restore repeats erasures, no hold covers a conversation whose erasure was logged (rule B3).
+    pub fn for_erasure(privacy: &'a Privacy, holds: ActiveHolds) -> Self {
+        let is_replay = privacy.source.status().get().phase == RestorePhase::Replaying;
+        Self { is_replay, ..Self::new(privacy, holds) }
     }
 
     /// No hold covers an agent's day.
@@ -212,6 +220,9 @@ impl<'a> HoldCoverage<'a> {
     /// Merged threads count as one, and a forward is also covered with its source.
     pub async fn covers_session(&self, session: SessionId) -> Result<bool> {
         if self.holds.is_empty() {
+            return Ok(false);
+        }
+        if self.is_replay && erasure::read_first_end(&*self.privacy.source.rows(), session).await?.is_some() {
             return Ok(false);
         }
         let mut next = Some(session);

@@ -15,7 +15,7 @@ use holdfast_store::status::StatusCell;
 use serde_json::{Value, json};
 
 use super::log::all_logged;
-use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, post, text};
+use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, hold, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, restore};
 use crate::admin::accounts::enable_second_factor;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
@@ -158,6 +158,30 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
     newcomer.text("I am back").await;
     assert_ne!(session_with_text(&node, "I am back").await, forgotten);
+}
+
+#[tokio::test]
+async fn a_partial_erasure_is_repeated_despite_a_later_hold() {
+    let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let erased = closed_chat(&node, "ada").await.0.session;
+    let held = closed_chat(&node, "ada").await.0.session;
+    hold(&node, &held).await;
+    back_up(&mut node, "backup").await;
+
+    let contact = contact_of(&node, &erased).await;
+    let body = json!({"contact_id": contact, "reference": "DSR-1", "confirmed_count": 2});
+    let accepted = until("the contact backfill", || async {
+        Some(post(&node, "admin/erasures", body.clone()).await).filter(|response| response.status != 409)
+    });
+    let path = format!("admin/erasures/{}", text(&accepted.await.ok_json()["id"]));
+    until("the erasure", || async { (get(&node, &path).await.json()["status"] == "partial").then_some(()) })
+        .await;
+    post(&node, "admin/holds", json!({"service": "support", "reference": "LIT-2"})).await.ok_json();
+    all_logged(&node).await;
+    restore(&mut node, "backup").await;
+
+    assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
+    assert_eq!(get(&node, &format!("sessions/{held}/events")).await.status, 200);
 }
 
 /// Logs, as release 0.6.0 does, the deletion of a file that the backup lacks.

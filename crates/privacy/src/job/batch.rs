@@ -32,7 +32,7 @@ const COMMIT_ATTEMPTS_MAX: usize = 8;
 pub(super) struct ErasePermit<'a> {
     job: &'a Job,
     next_batch: MutexGuard<'a, Duration>,
-    /// Set while a restore repeats a complete erasure. Any hold on its data was placed after the data was gone.
+    /// Set while a restore repeats what a certificate lists as erased. Any hold on it was placed later.
     pub ignores_holds: bool,
     /// The time of the running request.
     pub requested_at: Option<Time>,
@@ -58,7 +58,7 @@ impl ErasePermit<'_> {
         let privacy = &self.job.privacy;
         let holds =
             if self.ignores_holds { ActiveHolds::default() } else { privacy.active_holds_for(state).await? };
-        Ok(HoldCoverage::new(privacy, holds))
+        Ok(HoldCoverage::for_erasure(privacy, holds))
     }
 
     /// Erases at most [`BATCH_SUBJECTS_MAX`] subjects, except those that a hold covers. Returns the number of those.

@@ -63,10 +63,10 @@ impl Job {
     ) -> Result<CheckedRequest> {
         let mut request: Request =
             self.privacy.read(Request::key(id)).await?.ok_or(PrivacyError::NoErasure)?;
-        let was_complete =
-            !request.certificates.is_empty() && request.held_count == 0 && !request.is_contact_held;
-        turn.ignores_holds =
-            was_complete && self.privacy.source.status().get().phase == RestorePhase::Replaying;
+        let were_contacts_erased = !request.certificates.is_empty() && !request.is_contact_held;
+        let was_complete = were_contacts_erased && request.held_count == 0;
+        let is_replay = self.privacy.source.status().get().phase == RestorePhase::Replaying;
+        turn.ignores_holds = is_replay && was_complete;
         turn.requested_at = Some(request.requested_at);
         let sessions = self.privacy.sessions_of(&request).await?;
         self.erase_sessions(turn, &mut request, &sessions).await?;
@@ -77,6 +77,7 @@ impl Job {
                 "the final check found rows of {count} conversations"
             )));
         }
+        turn.ignores_holds = is_replay && were_contacts_erased;
         let is_contact_held = self.erase_contacts(turn, &mut request, &tally.held).await?;
         // The customer's address may be shared with the people whose conversations are kept.
         let is_whole = !request.contacts.is_empty() && request.excluded == 0 && tally.held.is_empty();

@@ -18,8 +18,8 @@ fn first_end_partition(id: SessionId) -> Bytes {
     [&b"first end"[..], &id.0].concat().into()
 }
 
-/// The row with the time of a conversation's last event when it was first erased. It is only logged, and a
-/// restore writes it. The earliest time wins.
+/// The row with the time of a conversation's last event when a request first erased it. It is only logged,
+/// and a restore writes it. The earliest time wins.
 #[must_use]
 pub fn put_first_end(id: SessionId, at: Time) -> Mutation {
     Mutation::Put {

@@ -53,13 +53,14 @@ impl Erasure {
         let first_end = self.first_end(&inventory).await.map_err(|error| unavailable(&error))?;
         let mut traces = self.store_message_ids(&inventory).await;
         traces.extend(self.store_fingerprints(&inventory).await?);
+        let is_requested = self.request.requested_at.is_some();
         // A restore does not repeat retention.
         if let Some(head) = inventory.heads.first()
             && inventory.stored_marker.is_none()
-            && !self.services.has_expired(head)
+            && (is_requested || !self.services.has_expired(head))
         {
             let end = first_end.unwrap_or(head.last_event_at);
-            traces.extend(head.channel.is_some().then(|| put_first_end(head.id, end)));
+            traces.extend(is_requested.then(|| put_first_end(head.id, end)));
             self.services.outbound.record_erasure(traces).await;
         }
         self.store(vec![marker.put(id)]).await;
