@@ -46,7 +46,7 @@ impl ActBody for Resend {
     }
 }
 
-/// Retract one of your own messages.
+/// Retract one of your own messages, or undo a snooze.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Retract {
