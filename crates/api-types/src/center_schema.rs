@@ -1,7 +1,7 @@
 //! The JSON Schema of `center.toml`, for editors and forms. It accepts everything that the server accepts,
 //! including alternative spellings, and rejects unknown keys. The server checks more, such as references.
 //!
-//! `docs/administration/configuration-files.md` describes the `x-` annotations.
+//! `docs/integration/configuration-api.md` describes the `x-` annotations.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -1,4 +1,4 @@
-/** Reads the JSON Schema of the configuration; `docs/administration/configuration-files.md` describes its annotations. Pure. */
+/** Reads the JSON Schema of the configuration; `docs/integration/configuration-api.md` describes its annotations. Pure. */
 
 import { asList, child, type Path, type Value, type Values } from "./values.ts";
 

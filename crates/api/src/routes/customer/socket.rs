@@ -18,7 +18,6 @@ pub(super) fn routes() -> Routes {
 /// Open the session WebSocket
 ///
 /// Browsers pass the subprotocols `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has.
-/// The API guide describes the frames.
 #[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading",
     params(("from" = Option<u64>, Query),
         ("background" = Option<bool>, Query, description = "The client does not show the conversation.")),
