@@ -204,7 +204,7 @@ async fn a_rollback_keeps_the_table_that_demotes_a_group_user() {
     let outcome = rollback.header("Idempotency-Key", "k").json(&json!({"version": 1})).send().await.ok_json();
     assert!(outcome["warnings"][0]["path"].to_string().contains("agent.lea@example.com"), "{outcome}");
     let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Leads"]});
-    assert_eq!(sign_in(&node, &provider, &claims, &json!({})).await.status, 403);
+    assert_eq!(sign_in(&node, &provider, &claims, &json!({})).await.status, 401);
 }
 
 #[tokio::test]
