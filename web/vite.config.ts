@@ -34,15 +34,15 @@ const node = {
   staff: process.env["HOLDFAST_STAFF"] ?? "http://127.0.0.1:7081",
 };
 
-const proxy = (door: "public" | "staff") => ({
-  target: node[door],
+const proxy = (listener: "public" | "staff") => ({
+  target: node[listener],
   ws: true,
   changeOrigin: true,
-  rewrite: (path: string) => path.slice(door.length + 1),
+  rewrite: (path: string) => path.slice(listener.length + 1),
 });
 
 /** The name of an on-demand chunk includes its source folder: `src/desk/i18n/de.ts` becomes desk-de.js. */
-const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
+const lazyChunkName = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
   const root = normalizePath(file("src/"));
   const source = facadeModuleId?.startsWith(root) ? facadeModuleId.slice(root.length) : "";
   const path = source.split("/").filter((folder) => folder !== "i18n");
@@ -51,7 +51,7 @@ const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string 
 
 const output = {
   entryFileNames: "assets/[name].js",
-  chunkFileNames: later,
+  chunkFileNames: lazyChunkName,
   assetFileNames: "assets/[name][extname]",
   minify: { compress: true, mangle: true, codegen: { removeWhitespace: false } },
 } as const;

@@ -9,7 +9,7 @@ import type { Plugin } from "vite";
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
 /** The URL paths of the pages that are not served at the top level, by page name. */
-const BELOW: Record<string, string> = { wall: "watch/wall" };
+const NESTED_PATHS: Record<string, string> = { wall: "watch/wall" };
 
 export function pages(names: readonly string[]): Plugin {
   return {
@@ -18,8 +18,8 @@ export function pages(names: readonly string[]): Plugin {
     configureServer(server) {
       server.middlewares.use((request, _, next) => {
         const path = new URL(request.url ?? "/", "http://dev").pathname;
-        const below = Object.keys(BELOW).find((page) => path === `/${BELOW[page]}`);
-        const name = path === "/" ? "desk" : (below ?? path.slice(1));
+        const nested = Object.keys(NESTED_PATHS).find((page) => path === `/${NESTED_PATHS[page]}`);
+        const name = path === "/" ? "desk" : (nested ?? path.slice(1));
         if (/^[a-z]+$/.test(name)) request.url = `/pages/${name}.html`;
         next();
       });
@@ -28,8 +28,8 @@ export function pages(names: readonly string[]): Plugin {
       for (const name of names) {
         const page = bundle[`pages/${name}.html`];
         if (page?.type !== "asset") continue;
-        const assets = BELOW[name] ? "../assets/" : "assets/";
-        page.fileName = `${BELOW[name] ?? name}.html`;
+        const assets = NESTED_PATHS[name] ? "../assets/" : "assets/";
+        page.fileName = `${NESTED_PATHS[name] ?? name}.html`;
         page.source = String(page.source)
           .replaceAll('"../assets/', `"${assets}`)
           .replaceAll(" crossorigin ", " ")

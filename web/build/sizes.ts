@@ -7,12 +7,11 @@ import { minifySync, type Plugin, type Rolldown } from "vite";
  * The budget of each page: the maximum gzipped size, in bytes, of the code and styles that load at startup.
  */
 export type Budgets = Record<string, number>;
-/** The budget of each chunk that loads on demand, such as a language or a dialog. */
-const LATER = 60_000;
+const LAZY_CHUNK_BUDGET = 60_000;
 /** The email editor, which is mostly its library. */
-const EDITOR = 105_000;
+const EDITOR_BUDGET = 105_000;
 
-const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
+const gzipSize = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 
 /** Returns the end offset of each statement and method in a syntax tree. */
 function statementEnds(node: unknown): number[] {
@@ -46,16 +45,16 @@ export function sizes(budgets: Budgets): Plugin {
     enforce: "post",
     writeBundle(_, bundle) {
       const tooLarge: string[] = [];
-      const line = (name: string, bytes: number, most: number) => {
-        console.log(`${name.padEnd(24)} ${(bytes / 1000).toFixed(1).padStart(6)} KB of ${most / 1000}`);
-        if (bytes > most) tooLarge.push(name);
+      const line = (name: string, bytes: number, budget: number) => {
+        console.log(`${name.padEnd(24)} ${(bytes / 1000).toFixed(1).padStart(6)} KB of ${budget / 1000}`);
+        if (bytes > budget) tooLarge.push(name);
       };
       for (const chunk of Object.values(bundle)) {
         if (chunk.type !== "chunk") continue;
-        const most = budgets[chunk.name];
-        if (chunk.isEntry && most) line(chunk.name, sum(firstView(chunk, bundle), bundle), most);
+        const budget = budgets[chunk.name];
+        if (chunk.isEntry && budget) line(chunk.name, totalGzipSize(startupFiles(chunk, bundle), bundle), budget);
         else if (chunk.isDynamicEntry)
-          line(`  later: ${chunk.name}`, packed(chunk.code), chunk.name === "editor" ? EDITOR : LATER);
+          line(`  later: ${chunk.name}`, gzipSize(chunk.code), chunk.name === "editor" ? EDITOR_BUDGET : LAZY_CHUNK_BUDGET);
       }
       if (tooLarge.length) this.error(`too large: ${tooLarge.join(", ")}`);
     },
@@ -63,7 +62,7 @@ export function sizes(budgets: Budgets): Plugin {
 }
 
 /** A page's chunk, its static imports and their styles. */
-function firstView(entry: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): Set<string> {
+function startupFiles(entry: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): Set<string> {
   const files = new Set<string>();
   const add = (name: string) => {
     const chunk = bundle[name];
@@ -76,9 +75,9 @@ function firstView(entry: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): 
   return files;
 }
 
-function sum(files: Set<string>, bundle: Rolldown.OutputBundle): number {
+function totalGzipSize(files: Set<string>, bundle: Rolldown.OutputBundle): number {
   return [...files].reduce((bytes, name) => {
     const file = bundle[name];
-    return bytes + (file ? packed(file.type === "chunk" ? file.code : file.source) : 0);
+    return bytes + (file ? gzipSize(file.type === "chunk" ? file.code : file.source) : 0);
   }, 0);
 }

@@ -13,7 +13,7 @@ import { type Created, enter, isCreated, type Start, type Visit } from "./visit.
 
 const LOOKUP_TIMEOUT_MS = 3000;
 /** The subject of a visit that the server could not attribute. It matches no customer. */
-const UNKNOWN = "unknown";
+const UNKNOWN_SUBJECT = "unknown";
 
 /** Clients share their copy of asynchronous storage, so that a sign-out reaches all of them. */
 const stores = new WeakMap<object, Store>();
@@ -81,7 +81,7 @@ export class Client {
   private creation: Promise<Conversation> | undefined;
   private stopListening: (() => void) | undefined;
   /** Grows whenever the requests in progress become obsolete. */
-  private turn = 0;
+  private generation = 0;
 
   /** @internal */
   constructor(options: ClientOptions) {
@@ -108,12 +108,12 @@ export class Client {
   async owner(): Promise<string> {
     await this.store.settled;
     const visit = this.stored;
-    if (!visit || (visit.subject ?? UNKNOWN) !== UNKNOWN) return visit?.subject ?? "";
+    if (!visit || (visit.subject ?? UNKNOWN_SUBJECT) !== UNKNOWN_SUBJECT) return visit?.subject ?? "";
     let subject = hashOf(visit.identity);
     if (visit.session) {
       const options = { token: visit.token, path: { session: visit.session } };
       const status = await withRetry(() => this.call("GET /v1/sessions/{session}", options)).catch(() => null);
-      subject = status?.identity_hash ?? UNKNOWN;
+      subject = status?.identity_hash ?? UNKNOWN_SUBJECT;
     }
     if (this.stored?.key === visit.key) this.store.set(this.key, { ...this.stored, subject });
     return subject;
@@ -146,7 +146,7 @@ export class Client {
     let identity = await this.identify();
     const { service } = this.options;
     const [visit, subject] = [this.stored, hashOf(identity)];
-    this.unregister();
+    this.unregisterDevices();
     if (visit && visit.subject !== "" && !identity && !anyOwner) {
       this.stop();
       return null;
@@ -154,7 +154,7 @@ export class Client {
     if (visit && !isCreated(visit)) return this.create(visit);
     if (identity && (!visit || Date.parse(visit.expires_at) < Date.now())) {
       const found = await this.retry(async (isRetry) => {
-        if (isRetry) identity = (await this.refresh(subject)) ?? identity;
+        if (isRetry) identity = (await this.refreshIdentity(subject)) ?? identity;
         return this.call("POST /v1/sessions/current", {
           body: { service, identity: identity ?? "", ...(session && { session }) },
         });
@@ -199,13 +199,13 @@ export class Client {
     for (const key of store.keys("session.")) if (!kept.includes(key.split(".")[1])) store.remove(key);
     if (!names) store.set("reset.all", this.network.uid());
     for (const check of resetChecks) check();
-    this.unregister();
+    this.unregisterDevices();
     await store.settled;
   }
 
   /** Disconnects, and cancels `start` and `resume`. What is stored stays for the next `resume`. */
   stop(): void {
-    this.turn += 1;
+    this.generation += 1;
     this.current?.stop();
     this.stopListening?.();
     this.current = this.creation = undefined;
@@ -278,18 +278,18 @@ export class Client {
 
   /** @internal Returns a check that nothing has stopped this client since, and that no tab has reset it. */
   watch(): () => boolean {
-    const read = () => `${this.turn} ${this.store.get("reset.all")} ${this.store.get(`reset.${this.key}`)}`;
+    const read = () => `${this.generation} ${this.store.get("reset.all")} ${this.store.get(`reset.${this.key}`)}`;
     const before = read();
     return () => read() === before;
   }
 
   /** Gets the identity, and deletes what another customer has stored. */
   private async identify(): Promise<string | undefined> {
-    const { turn } = this;
+    const { generation: turn } = this;
     await this.store.settled;
     const isCurrent = this.watch();
     const identity = (await this.options.identity?.()) || undefined;
-    if (turn !== this.turn || !isCurrent()) cancel();
+    if (turn !== this.generation || !isCurrent()) cancel();
     const { stored } = this;
     if (identity && stored && stored.subject !== "" && stored.subject !== hashOf(identity))
       await this.reset([...this.visits()].flatMap(([name, visit]) => (visit?.subject === stored.subject ? name : [])));
@@ -308,7 +308,7 @@ export class Client {
   }
 
   /** A newer identity of the same customer. The callback may fail in the outage that caused the retry. */
-  private async refresh(subject: string | undefined): Promise<string | undefined> {
+  private async refreshIdentity(subject: string | undefined): Promise<string | undefined> {
     try {
       const identity = subject && (await this.options.identity?.());
       return identity && hashOf(identity) === subject ? identity : undefined;
@@ -319,10 +319,14 @@ export class Client {
 
   private create(visit: Visit): Promise<Conversation> {
     const { key, subject, contact, invitation, text } = visit;
-    const { turn } = this;
+    const { generation: turn } = this;
     this.creation ??= this.retry(async () => {
       await this.store.settled;
-      return enter(this.call, { ...visit, identity: (await this.refresh(subject)) ?? visit.identity }, this.options.service);
+      return enter(
+        this.call,
+        { ...visit, identity: (await this.refreshIdentity(subject)) ?? visit.identity },
+        this.options.service,
+      );
     }).then(
       (entered) => {
         this.creation = undefined;
@@ -331,7 +335,7 @@ export class Client {
         return conversation;
       },
       (problem) => {
-        if (turn === this.turn) this.forget(visit);
+        if (turn === this.generation) this.forget(visit);
         throw problem;
       },
     );
@@ -339,7 +343,7 @@ export class Client {
   }
 
   /** A notification opens its conversation, so a later `resume` continues until the server has responded. */
-  private unregister(): void {
+  private unregisterDevices(): void {
     for (const key of this.store.keys("unregister.")) {
       const finish = () => this.store.remove(key);
       const options = { ...this.store.get<object>(key), keepalive: true };

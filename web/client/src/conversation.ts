@@ -75,9 +75,9 @@ export class Conversation {
   private readonly queue: Queue;
   private readonly listeners = new Set<() => void>();
   private readonly eventListeners = new Set<(event: Event) => void>();
-  private readonly renewal: ReturnType<typeof setInterval>;
+  private readonly renewalTimer: ReturnType<typeof setInterval>;
   private state!: State;
-  private line: ConnectionState = "connecting";
+  private connectionState: ConnectionState = "connecting";
   private ended: State["ended"] = "";
   private step = "";
   private questionSeq = 0;
@@ -88,7 +88,7 @@ export class Conversation {
   private settleTimer: ReturnType<typeof setTimeout> | undefined;
   private receiptTimer: ReturnType<typeof setTimeout> | undefined;
   /** The last receipt that was sent after the end. */
-  private lateRead = 0;
+  private lateReceiptSeq = 0;
   /** They run in order, so that the last one counts. */
   private deviceRequests: Promise<unknown> = Promise.resolve();
 
@@ -119,22 +119,22 @@ export class Conversation {
       thread: this.transcript.thread,
       onTyping: (typing) => this.transcript.setTyping(typing),
       onState: (state) => {
-        this.line = state;
+        this.connectionState = state;
         if (state === "connected") this.settle();
         this.publish();
       },
-      onEnd: (why) => {
+      onEnd: (reason) => {
         this.step = "";
-        this.ended ||= why;
-        if (why === "over") this.transcript.thread.end();
+        this.ended ||= reason;
+        if (reason === "over") this.transcript.thread.end();
         this.stop();
-        if (why === "over") this.pollReceipts(RECEIPT_POLL_MS);
+        if (reason === "over") this.pollReceipts(RECEIPT_POLL_MS);
       },
     });
     store.onFailure = this.publish;
     this.connection.start();
-    this.renewal = setInterval(() => this.renew(), HOUR_MS);
-    void this.renew();
+    this.renewalTimer = setInterval(() => this.renewToken(), HOUR_MS);
+    void this.renewToken();
   }
 
   /** The same object until the state changes. */
@@ -264,7 +264,7 @@ export class Conversation {
   /** @internal */
   stop(): void {
     this.isStopped = true;
-    clearInterval(this.renewal);
+    clearInterval(this.renewalTimer);
     clearTimeout(this.receiptTimer);
     this.receiptTimer = undefined;
     this.connection.stop();
@@ -316,12 +316,12 @@ export class Conversation {
     if (!this.ended) transcript.sendReceipt(seq);
     if (this.ended !== "over") return;
     // Not `markedRead`, which includes a receipt that the closing socket may have lost.
-    const read = Math.max(this.lateRead, transcript.storedRead);
+    const read = Math.max(this.lateReceiptSeq, transcript.storedRead);
     const [first] = unreadAfter(read, withoutRetracted(transcript.eventList), party, transcript.partyMap);
     if (!first || first.seq > seq) return;
-    this.lateRead = seq;
+    this.lateReceiptSeq = seq;
     const options = { ...this.access, body: { id: `read-${seq}`, kind: "read" as const, seq }, keepalive: true };
-    this.client.call("POST /v1/sessions/{session}/notices", options).catch(() => (this.lateRead = 0));
+    this.client.call("POST /v1/sessions/{session}/notices", options).catch(() => (this.lateReceiptSeq = 0));
   }
 
   private pollReceipts(delay: number): void {
@@ -362,7 +362,7 @@ export class Conversation {
       status,
       question: question?.type === "message" && (step || !ended) ? question : null,
       step,
-      connection: ended || this.isStopped ? "ended" : this.line,
+      connection: ended || this.isStopped ? "ended" : this.connectionState,
       ended,
       storageFailed: this.client.store.hasFailed,
     };
@@ -370,7 +370,7 @@ export class Conversation {
   };
 
   /** Renews the token daily, and a short-lived one at every check. */
-  private async renew(): Promise<void> {
+  private async renewToken(): Promise<void> {
     const { issued = 0, expires_at } = this.visit;
     if (Date.now() < Math.min(issued + DAY_MS, Date.parse(expires_at) - DAY_MS)) return;
     const renewed = await this.client.call("POST /v1/sessions/{session}/token", this.access).catch(() => null);

@@ -33,7 +33,7 @@ export interface CustomerConnectionOptions {
   onTyping: (typing: TypingIndicator) => void;
   onState: (state: ConnectionState) => void;
   /** The session has ended, or the token is no longer valid for it. */
-  onEnd: (why: "over" | "token") => void;
+  onEnd: (reason: "over" | "token") => void;
 }
 
 /** Connects `thread` to its session and keeps it connected until `stop` or the end of the session. */
@@ -181,14 +181,14 @@ export class CustomerConnection {
   }
 
   /** A request cannot be pinged, so a write without a response is sent once more, on another connection. */
-  private async post(frame: Operation & { id?: string }, isSecond = false): Promise<void> {
+  private async post(frame: Operation & { id?: string }, isRetry = false): Promise<void> {
     const { session, thread, token } = this.options;
     const { op, ...body } = frame;
     const { id } = body;
     const { watchdog } = this.socket;
     const began = performance.now();
     const isPending = () => this.polling && thread.outbox.some((e) => e.frame.id === id && e.state === "sending");
-    const retry = () => !isSecond && isPending() && watchdog.spend(performance.now()) && this.post(frame, true);
+    const retry = () => !isRetry && isPending() && watchdog.spend(performance.now()) && this.post(frame, true);
     const timer = setTimeout(retry, 2 * watchdog.delay);
     try {
       const ack = (await this.options.network.request(ROUTES[op] ?? "", {
@@ -198,10 +198,10 @@ export class CustomerConnection {
       })) as Written | null;
       watchdog.measure(began, performance.now());
       // The second request won and the event has not arrived, so the poll probably hangs too.
-      if (isSecond && isPending()) void this.poll();
+      if (isRetry && isPending()) void this.poll();
       if (id) thread.acknowledge({ ...ack, id });
     } catch (problem) {
-      if (!id || isSecond || !(problem instanceof Problem)) return;
+      if (!id || isRetry || !(problem instanceof Problem)) return;
       const { status, code, message, retryAfterMs } = problem;
       thread.reject({ ...problem.details, id, status, code, detail: message, retry_ms: retryAfterMs });
     } finally {

@@ -14,12 +14,12 @@ export class Problem extends Error {
   readonly details: ProblemDetails;
   readonly retryAfterMs: number;
 
-  constructor(status: number, refusal?: ProblemDetails | null, retryAfter?: string | null) {
-    const message = refusal?.detail || refusal?.title;
+  constructor(status: number, details?: ProblemDetails | null, retryAfter?: string | null) {
+    const message = details?.detail || details?.title;
     super(message || (status ? `the server returned HTTP ${status}` : "the server cannot be reached"));
     this.status = status;
-    this.details = refusal ?? {};
-    this.code = refusal?.code;
+    this.details = details ?? {};
+    this.code = details?.code;
     this.retryAfterMs = Number(retryAfter) > 0 ? Number(retryAfter) * 1000 : 0;
   }
 

@@ -17,7 +17,7 @@ export class Queue {
   isQueued = false;
   status: SessionStatus | null = null;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private turn = 0;
+  private generation = 0;
   private readonly load: () => Promise<SessionStatus>;
   private readonly onChange: () => void;
 
@@ -33,8 +33,8 @@ export class Queue {
     const keys = event.type === "data" ? Object.keys(event.set ?? {}) : [];
     const reply = this.status?.reply;
     const isAwaited = event.type === "message" && (reply?.needs_message || (this.isQueued && reply?.deferred));
-    const isNews = keys.includes("system.deferred") || keys.includes("customer.email") || isAwaited;
-    if (isNews || event.type === "queued" || event.type === "left") this.schedule(BATCH_MS);
+    const affectsStatus = keys.includes("system.deferred") || keys.includes("customer.email") || isAwaited;
+    if (affectsStatus || event.type === "queued" || event.type === "left") this.schedule(BATCH_MS);
   }
 
   over(): void {
@@ -44,7 +44,7 @@ export class Queue {
   }
 
   private cancel(): void {
-    this.turn += 1;
+    this.generation += 1;
     clearTimeout(this.timer);
   }
 
@@ -54,13 +54,13 @@ export class Queue {
   }
 
   private async read(): Promise<void> {
-    const { turn } = this;
+    const { generation: turn } = this;
     const status = await this.load().catch(() => null);
-    if (turn !== this.turn) return;
+    if (turn !== this.generation) return;
     if (status && status.state !== "online") this.over();
     else if (status) this.status = status;
     this.onChange();
-    if (turn !== this.turn) return;
+    if (turn !== this.generation) return;
     const isLater = status && isReplyLater(status);
     if (status && !isLater && !this.isQueued) return;
     this.schedule((isLater ? POLL_LATER_MS : POLL_QUEUED_MS) + Math.random() * 1000);

@@ -48,7 +48,7 @@ export class ReconnectingSocket {
   private readonly options: SocketOptions;
   private socket: WebSocket | null = null;
   /** Still connecting, while `socket` is open but silent. */
-  private second: WebSocket | null = null;
+  private standby: WebSocket | null = null;
   private opened = false;
   private stopped = false;
   private attempt = 0;
@@ -123,14 +123,14 @@ export class ReconnectingSocket {
       this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now());
   }
 
-  private check(idle: number): void {
-    const action = this.watchdog.poll(idle, performance.now());
+  private check(pingAfterMs: number): void {
+    const action = this.watchdog.poll(pingAfterMs, performance.now());
     if (action === "ping") this.send({ op: "ping" });
     if (action === "lost") void this.drop();
     if (action === "second") {
-      this.closeSecond();
+      this.closeStandby();
       this.options.network.turn += 1;
-      this.second = this.createSocket();
+      this.standby = this.createSocket();
     }
     this.schedule();
   }
@@ -161,7 +161,7 @@ export class ReconnectingSocket {
   private receive(socket: WebSocket, frame: Frame): void {
     this.lastReceivedAt = Date.now();
     this.watchdog.received(frame, performance.now());
-    this.closeSecond();
+    this.closeStandby();
     this.schedule();
     // In a large center the board changes every second, also on an idle desk.
     if (!frame.pong && !("board" in frame)) this.lastActiveAt = this.lastReceivedAt;
@@ -183,8 +183,8 @@ export class ReconnectingSocket {
   }
 
   private onOpen(socket: WebSocket, began: number): void {
-    if (socket === this.second) {
-      this.second = null;
+    if (socket === this.standby) {
+      this.standby = null;
       this.closeSocket();
       this.options.onDisconnect();
     }
@@ -199,14 +199,14 @@ export class ReconnectingSocket {
     this.options.onConnect();
   }
 
-  private closeSecond(): void {
-    this.second?.close();
-    this.second = null;
+  private closeStandby(): void {
+    this.standby?.close();
+    this.standby = null;
   }
 
   private closeSocket(): void {
     clearTimeout(this.timer);
-    this.closeSecond();
+    this.closeStandby();
     const socket = this.socket;
     this.socket = null;
     this.opened = false;

@@ -47,10 +47,10 @@ type Timer = ReturnType<typeof setTimeout>;
 /** Distinguishes events with the same `seq` in two histories. */
 const fingerprint = (event: Event): string => `${event.seq} ${event.at} ${event.type}`;
 
-let lastStamp = 0;
-function nextStamp(): number {
-  lastStamp = Math.max(lastStamp + 1, Date.now() * 1000);
-  return lastStamp;
+let lastSortKey = 0;
+function nextSortKey(): number {
+  lastSortKey = Math.max(lastSortKey + 1, Date.now() * 1000);
+  return lastSortKey;
 }
 
 /** One write is in flight at a time, so that a delayed write is not overtaken by the next. */
@@ -130,7 +130,7 @@ export class Thread {
   post(frame: Operation & { id?: string }): string {
     const full: Write = { ...frame, id: frame.id ?? (this.options.uid ?? uid)() };
     if (frame.op === "send" || frame.op === "notice") full.after = Math.min(full.after ?? Infinity, this.knownSeq);
-    const entry: OutboxEntry = { n: nextStamp(), at: new Date().toISOString(), frame: full, state: "sending" };
+    const entry: OutboxEntry = { n: nextSortKey(), at: new Date().toISOString(), frame: full, state: "sending" };
     this.outbox.push(entry);
     this.persist(entry);
     this.changed();

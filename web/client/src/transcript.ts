@@ -36,7 +36,7 @@ export class Transcript {
   readonly session: string;
   readonly thread: Thread;
   protected readonly options: TranscriptOptions;
-  private readonly mine = new Set<number>();
+  private readonly ownParties = new Set<number>();
   /** All events so far, including those of the next batch. */
   eventList: Event[] = [];
   partyMap = new Map<number, Party>();
@@ -72,7 +72,7 @@ export class Transcript {
   }
 
   isMine(party: number | undefined): boolean {
-    return party !== undefined && this.mine.has(party);
+    return party !== undefined && this.ownParties.has(party);
   }
 
   party(party: number | undefined): Party | undefined {
@@ -84,7 +84,7 @@ export class Transcript {
     this.typingTimers.delete(party);
     const typists = new Map(this.typingMap);
     typists.delete(party);
-    if (on && !this.mine.has(party)) {
+    if (on && !this.ownParties.has(party)) {
       typists.set(party, preview);
       this.typingTimers.set(
         party,
@@ -113,9 +113,9 @@ export class Transcript {
   protected redact({ of, ranges, field }: EventOf<"message_redacted">): void {
     this.eventList = this.eventList.map((event) => {
       if (event.seq !== of) return event;
-      const { content, answer, ...plain } = event as EventOf<"message">;
+      const { content, answer, ...stripped } = event as EventOf<"message">;
       // Only the copy in a flow's or bot's message names `text`, and that message keeps its buttons.
-      const kept = field === "text" ? (event as typeof plain) : plain;
+      const kept = field === "text" ? (event as typeof stripped) : stripped;
       const name = (field ?? "text") as "text";
       this.answerMap = new Map([...this.answerMap].filter(([, given]) => given !== answer));
       return { ...kept, [name]: kept[name] && redactText(kept[name], ranges) };
@@ -136,7 +136,7 @@ export class Transcript {
 
   protected addParty(party: Party): void {
     this.partyMap = new Map(this.partyMap).set(party.party, party);
-    if (this.options.isMe(party)) this.mine.add(party.party);
+    if (this.options.isMe(party)) this.ownParties.add(party.party);
   }
 
   protected applyNotice(event: Extract<Event, { type: "notice" }>): void {
@@ -153,7 +153,7 @@ export class Transcript {
   clear(): void {
     this.eventList = [];
     this.partyMap = new Map();
-    this.mine.clear();
+    this.ownParties.clear();
     this.answerMap = new Map();
     this.readUpTo = 0;
     this.markedRead = this.storedRead = 0;

@@ -7,11 +7,11 @@
 const DELAY_MIN_MS = 200;
 const DELAY_MAX_MS = 4000;
 /** The delay in response times. It covers the round trips of a new connection. */
-const RESPONSE_TIMES = 4;
+const RESPONSE_TIME_FACTOR = 4;
 /** Tries of a second connection after one ping, before the first connection counts as lost. */
-const TRIES = 4;
+const TRIES_MAX = 4;
 /** Connections that a client may open in a burst, and the time in which it regains one. */
-const BUDGET = 4;
+const CONNECTION_BUDGET = 4;
 const BUDGET_REFILL_MS = 5000;
 
 /** `second` replaces any earlier second connection that is still connecting. */
@@ -40,7 +40,7 @@ export class Watchdog {
   }
 
   get delay(): number {
-    return Math.min(DELAY_MAX_MS, Math.max(DELAY_MIN_MS, RESPONSE_TIMES * this.responseTime) * this.backoff) * this.jitter;
+    return Math.min(DELAY_MAX_MS, Math.max(DELAY_MIN_MS, RESPONSE_TIME_FACTOR * this.responseTime) * this.backoff) * this.jitter;
   }
 
   /** The client uses a new connection, which it began to open at `began`. */
@@ -70,14 +70,14 @@ export class Watchdog {
   }
 
   /** When `poll` is due. `idle` is the silence after which a client that only listens sends a ping. */
-  dueAt(idle: number): number {
-    return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : idle);
+  dueAt(pingAfterMs: number): number {
+    return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : pingAfterMs);
   }
 
   /** The action that is due, if any. */
-  poll(idle: number, now: number): Action | null {
+  poll(pingAfterMs: number, now: number): Action | null {
     const { probe, delay } = this;
-    if (now < this.dueAt(idle)) return null;
+    if (now < this.dueAt(pingAfterMs)) return null;
     if (!probe) {
       this.probe = { sentAt: now, nextAt: now + delay, tries: 0 };
       return "ping";
@@ -85,14 +85,14 @@ export class Watchdog {
     probe.nextAt = now + delay;
     probe.tries += 1;
     this.backoff *= 2;
-    if (probe.tries > TRIES) return "lost";
+    if (probe.tries > TRIES_MAX) return "lost";
     return this.spend(now) ? "second" : null;
   }
 
   /** Takes one connection from the budget; false if it is exhausted. */
   spend(now: number): boolean {
     const refilledAt = Math.max(this.refilledAt, now);
-    if (refilledAt - now > (BUDGET - 1) * BUDGET_REFILL_MS) return false;
+    if (refilledAt - now > (CONNECTION_BUDGET - 1) * BUDGET_REFILL_MS) return false;
     this.refilledAt = refilledAt + BUDGET_REFILL_MS;
     return true;
   }

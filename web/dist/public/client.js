@@ -96,7 +96,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(g,t-e)-this.responseTime)/4
 ,x={visible:1500,hidden:25e3}
 ,S={after:15e3,shortest:500,spread:2500}
 ,C=1
-,w=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new b(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,w=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new b(Math.random()),this.socket=null,this.standby=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
 start(){this.stopListening=r([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
@@ -115,7 +115,7 @@ get pingAfter(){return this.isActive?this.options.pingAfterMs??x.visible:x.hidde
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
-;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeSecond(),this.options.network.turn+=1,this.second=this.createSocket()),this.schedule()
+;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeStandby(),this.options.network.turn+=1,this.standby=this.createSocket()),this.schedule()
 }
 createSocket(){let e=performance.now()
 ,{token:t,network:n,path:r}=this.options
@@ -127,15 +127,15 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeStandby(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
-onOpen(e,t){e===this.second&&(this.second=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
+onOpen(e,t){e===this.standby&&(this.standby=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
 }
-closeSecond(){this.second?.close(),this.second=null
+closeStandby(){this.standby?.close(),this.standby=null
 }
-closeSocket(){clearTimeout(this.timer),this.closeSecond();
+closeSocket(){clearTimeout(this.timer),this.closeStandby();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
@@ -285,7 +285,7 @@ var M=3e3
 ,ne=6e4
 ,re=50
 ,N=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
-,P=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
+,P=class{constructor(e,t){this.isQueued=!1,this.status=null,this.generation=0,this.load=e,this.onChange=t
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
@@ -295,28 +295,28 @@ let t=e.type===`data`?Object.keys(e.set??{}):[]
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }
-cancel(){this.turn+=1,clearTimeout(this.timer)
+cancel(){this.generation+=1,clearTimeout(this.timer)
 }
 schedule(e){this.cancel(),this.timer=setTimeout(()=>void this.read(),e)
 }
-async read(){let{turn:e}=this
+async read(){let{generation:e}=this
 ,t=await this.load().catch(()=>null)
-;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&N(t)
+;if(e!==this.generation||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.generation))return;let n=t&&N(t)
 ;(!t||n||this.isQueued)&&this.schedule((n?ne:M)+Math.random()*1e3)
 }
 }
 ,F=30
 ,ie=8e3
-,ae=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,ae=class{constructor(e){this.ownParties=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
 ;this.options=e,this.session=t,this.thread=new te({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
-isMine(e){return e!==void 0&&this.mine.has(e)}
+isMine(e){return e!==void 0&&this.ownParties.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ie))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.ownParties.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ie))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -332,12 +332,12 @@ redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!=
 }
 apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),A(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
-addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
+addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.ownParties.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
 ;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.ownParties.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
 ;e>=F?this.flush():this.flushTimer=setTimeout(()=>this.flush(),F-e)
@@ -360,17 +360,17 @@ var R=36e5
 ,V=2e3
 ,H=6e4
 ;function U(e,t){return e.add(t),()=>void e.delete(t)}
-var W=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>U(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+var W=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.connectionState=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateReceiptSeq=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>U(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
 ,a=this.eventCount===e.eventList.length?this.state.events:j(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
-;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},G(this.listeners,void 0)
+;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.connectionState,ended:t,storageFailed:this.client.store.hasFailed},G(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
-;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new P(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new ae({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new k({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
+;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new P(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new ae({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new k({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.connectionState=e,e===`connected`&&this.settle(),this.publish()
 },onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(V)
-}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),R),this.renew()
+}}),a.onFailure=this.publish,this.connection.start(),this.renewalTimer=setInterval(()=>this.renewToken(),R),this.renewToken()
 }
 onEvent(e){return U(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
@@ -416,7 +416,7 @@ async followUp(){let{client:e}=this
 ;return n&&t()?e.open(this.visit,n):null}
 forget(){this.client.forget(this.visit),this.transcript.dispose()
 }
-stop(){this.isStopped=!0,clearInterval(this.renewal),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
+stop(){this.isStopped=!0,clearInterval(this.renewalTimer),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
 }
 clear(){this.ended=`reset`,this.visit.token=this.step=``,this.transcript.dispose(),this.transcript.thread.outbox=[],this.transcript.clear()
 }
@@ -427,10 +427,10 @@ settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq
 },B)
 }
 sendReceipt(e){let{transcript:t,party:n}=this
-;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=L(Math.max(this.lateRead,t.storedRead),j(t.eventList),n,t.partyMap)
-;if(!r||r.seq>e)return;this.lateRead=e;
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=L(Math.max(this.lateReceiptSeq,t.storedRead),j(t.eventList),n,t.partyMap)
+;if(!r||r.seq>e)return;this.lateReceiptSeq=e;
 let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
-;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
+;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateReceiptSeq=0)
 }
 pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,H)))
 },e),Object(this.receiptTimer).unref?.()
@@ -439,7 +439,7 @@ findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
 ,i=L(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
 ,a=this.state?.unread
 ;return a?.length===i.length&&i.every((e,t)=>e===a[t])?a:i}
-async renew(){let{issued:e=0,expires_at:t}=this.visit
+async renewToken(){let{issued:e=0,expires_at:t}=this.visit
 ;if(Date.now()<Math.min(e+z,Date.parse(t)-z))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
@@ -493,7 +493,7 @@ let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
 return new se(e)}
 var $=e=>e?J(e):``
-,se=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
+,se=class{constructor(e){this.generation=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
 ,n=t&&X.get(t)
 ;n?.hasFailed||n?.reload(),this.store=n??new q(t??`localStorage`,`holdfast.`),t&&this.store.settled&&X.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
@@ -513,7 +513,7 @@ let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
 async resume({preferStored:e=!1,anyOwner:t=!1,session:n=``}={}){let r=await this.identify()
 ,{service:i}=this.options
 ,[a,o]=[this.stored,$(r)]
-;if(this.unregister(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refresh(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
+;if(this.unregisterDevices(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refreshIdentity(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
 ;if(this.stored?.key!==a?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...a,subject:o},e)}else if(r&&a&&!e){let e=this.watch()
 ,t=await this.findSuccessor(a,r).catch(()=>null)
 ;e()||u();
@@ -532,9 +532,9 @@ for(let n
 e||t.set(`reset.all`,this.network.uid());
 for(let e
  of Z)e();
-this.unregister(),await t.settled
+this.unregisterDevices(),await t.settled
 }
-stop(){this.turn+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
+stop(){this.generation+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
 }
 setActive(e){this.network.isActive=e,e&&this.wake()
 }
@@ -558,31 +558,31 @@ async retry(e){let t=this.watch()
 ,n=0
 ,r=await f(m(async()=>t()?e(n++>0):u(),()=>this.network.turn++),this.options.onRetry)
 ;return t()?r:u()}
-watch(){let e=()=>`${this.turn} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
+watch(){let e=()=>`${this.generation} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
 ,t=e()
 ;return()=>e()===t}
-async identify(){let{turn:e}=this
+async identify(){let{generation:e}=this
 ;await this.store.settled;
 let t=this.watch()
 ,n=await this.options.identity?.()||void 0
-;e===this.turn&&t()||u();
+;e===this.generation&&t()||u();
 let{stored:r}=this
 ;return n&&r&&r.subject!==``&&r.subject!==$(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
 async findSuccessor({session:e,token:t,party:n},r){let i=oe
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
-async refresh(e){try{let t=e&&await this.options.identity?.()
+async refreshIdentity(e){try{let t=e&&await this.options.identity?.()
 ;return t&&$(t)===e?t:void 0}catch{throw new o(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
-,{turn:o}=this
+,{generation:o}=this
 ;return this.creation??=this.retry(async()=>(await this.store.settled,function(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
 ;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
 ,p={"Idempotency-Key":r}
-;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}(this.call,{...e,identity:await this.refreshIdentity(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
-;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
-unregister(){for(let e
+;return i&&a&&o.send(a),o},t=>{throw o===this.generation&&this.forget(e),t}),this.creation}
+unregisterDevices(){for(let e
  of this.store.keys(`unregister.`)){let t=()=>this.store.remove(e)
 ,n={...this.store.get(e),keepalive:!0}
 ;f(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)

@@ -13,7 +13,7 @@ export function argumentsIn(form: HTMLFormElement, parameters: Parameter[]) {
   return readArguments(parameters, (name) => String(fields.get(PREFIX + name) ?? ""));
 }
 
-function control({ kind, choices, schema: { format } }: Parameter): object {
+function controlProps({ kind, choices, schema: { format } }: Parameter): object {
   switch (kind) {
     case "choice":
       return { emptyLabel: "", choices: choices.map((choice, index) => ({ value: String(index), label: plainText(choice) })) };
@@ -29,8 +29,8 @@ function control({ kind, choices, schema: { format } }: Parameter): object {
 }
 
 export function ArgumentFields({ parameters, invalid }: { parameters: Parameter[]; invalid: string[] }) {
-  return parameters.map((one) => {
-    const { name, label, help, kind, isRequired } = one;
+  return parameters.map((parameter) => {
+    const { name, label, help, kind, isRequired } = parameter;
     const hints = [!isRequired && t("optional"), (kind === "lines" || kind === "json") && t(`hint.${kind}`)];
     return (
       <div key={name}>
@@ -41,7 +41,7 @@ export function ArgumentFields({ parameters, invalid }: { parameters: Parameter[
           required={isRequired}
           autocomplete="off"
           error={invalid.includes(name) ? t(kind === "number" ? "invalid.number" : "invalid.json") : undefined}
-          {...control(one)}
+          {...controlProps(parameter)}
         />
         {help && <p class="soft small-text">{help}</p>}
       </div>

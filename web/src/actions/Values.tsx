@@ -10,7 +10,7 @@ import { isObject, type Json, keyTitle } from "./parameters.ts";
 import "./actions.css";
 
 const DEPTH_MAX = 6;
-const ROW_CHARACTERS = 38;
+const ROW_CHARACTERS_MAX = 38;
 
 /** Direction overrides are spelled out, because they could make 19 look like 91. */
 export function plainText(value: unknown): string {
@@ -78,15 +78,15 @@ export function Values({ value, labels, isResult = false, depth = 0 }: ValuesPro
 /** The first keys with short values, as many as fit side by side in the desk's panel. */
 function columnsOf(rows: Json[]): string[] {
   const columns: string[] = [];
-  let free = ROW_CHARACTERS;
+  let remainingWidth = ROW_CHARACTERS_MAX;
   for (const key of new Set(rows.flatMap(Object.keys))) {
     const cells = rows.map((row) => row[key] ?? null);
     if (cells.some((cell) => isNested(cell) || linkOf(cell))) continue;
     // A cell can wrap between its words, but a sentence needs the whole width.
     const texts = [keyTitle(key), ...cells.map(plainText)];
     const width = Math.max(...texts.flatMap((text) => text.split(" ")).map(({ length }) => length)) + 1;
-    if (width > free || texts.some(({ length }) => length > ROW_CHARACTERS)) continue;
-    free -= width;
+    if (width > remainingWidth || texts.some(({ length }) => length > ROW_CHARACTERS_MAX)) continue;
+    remainingWidth -= width;
     columns.push(key);
   }
   return columns;

@@ -28,13 +28,13 @@ export const keyTitle = (key: string): string =>
 const DEPTH_MAX = 8;
 
 /** Generators put a type behind a `$ref`, wrap it in `allOf`, and describe an optional value as a union with null. */
-function simplified(given: unknown, root: Json, depth = 0): Json {
+function simplifySchema(given: unknown, root: Json, depth = 0): Json {
   const { $ref, allOf, anyOf, oneOf, ...own } = asObject(given);
   const keys = asText($ref).split("/").slice(1);
   const target = keys.reduce<unknown>((at, key) => Object(at)[key.replaceAll("~1", "/").replaceAll("~0", "~")], root);
   const parts = [$ref ? target : [], allOf ?? [], anyOf ?? [], oneOf ?? []].flat().map(asObject);
   const options = parts.filter((part) => part["type"] !== "null");
-  const inherited = options.length === 1 && depth < DEPTH_MAX ? simplified(options[0], root, depth + 1) : {};
+  const inherited = options.length === 1 && depth < DEPTH_MAX ? simplifySchema(options[0], root, depth + 1) : {};
   const constants = (options.length > 0 ? options : [own]).map((option) => option["const"]);
   const schema: Json = { ...inherited, ...(!constants.includes(undefined) && { enum: constants }), ...own };
   const types = [schema["type"]].flat().filter((one) => one !== "null");
@@ -44,7 +44,7 @@ function simplified(given: unknown, root: Json, depth = 0): Json {
 function kindOf({ type, items }: Json, root: Json): Parameter["kind"] {
   if (type === "string") return "text";
   if (type === "number" || type === "integer") return "number";
-  return type === "array" && simplified(items, root)["type"] === "string" ? "lines" : "json";
+  return type === "array" && simplifySchema(items, root)["type"] === "string" ? "lines" : "json";
 }
 
 /** The required parameters come first, in the order of `required`, because the server may sort an object's keys. */
@@ -54,7 +54,7 @@ export function parametersOf(parameters: unknown): Parameter[] {
   const properties = asObject(declared);
   const required: string[] = Array.isArray(listed) ? listed : [];
   return [...new Set([...required, ...Object.keys(properties)])].map((name) => {
-    const schema = simplified(properties[name], root);
+    const schema = simplifySchema(properties[name], root);
     const choices = Array.isArray(schema["enum"]) ? schema["enum"] : schema["type"] === "boolean" ? [true, false] : [];
     return {
       name,
@@ -89,9 +89,9 @@ function parseField({ kind, choices }: Parameter, text: string): unknown {
 }
 
 /** Empty fields are omitted. `invalid` names the fields that cannot be read. */
-export function readArguments(parameters: Parameter[], typed: (name: string) => string): { args: Json; invalid: string[] } {
+export function readArguments(parameters: Parameter[], textOf: (name: string) => string): { args: Json; invalid: string[] } {
   const entries = parameters
-    .filter(({ name }) => typed(name).trim())
-    .map((one) => [one.name, parseField(one, typed(one.name).trim())] as const);
+    .filter(({ name }) => textOf(name).trim())
+    .map((parameter) => [parameter.name, parseField(parameter, textOf(parameter.name).trim())] as const);
   return { args: Object.fromEntries(entries), invalid: entries.filter(([, value]) => value === undefined).map(([name]) => name) };
 }

@@ -3,9 +3,9 @@
 import { expect, test } from "vitest";
 import { sampleModel } from "../../stories/sample.ts";
 import { describeForCustomer } from "../conversation/index.ts";
-import { rows } from "../conversation/timeline/rows.ts";
+import { buildRows } from "../conversation/timeline/rows.ts";
 import { describeOnDesk } from "../desk/sheet/describe.ts";
-import { follow, NOTHING } from "../desk/state/facts.ts";
+import { applyEvent, EMPTY_FACTS } from "../desk/state/facts.ts";
 import { errorText } from "../i18n/index.ts";
 import { authorOf } from "../staff/describe.ts";
 import { EMPTY_SUMMARY, summarize } from "../watch/monitored/summary.ts";
@@ -17,9 +17,9 @@ test.each([{ type: "from_the_future" }, { type: "notice", kind: "from_the_future
   const event = eventOf(fields);
   const model = sampleModel("agent", [event]);
   for (const describe of [describeForCustomer, describeOnDesk]) {
-    expect(rows([event], { model, describe: (one) => describe(one, model) })).toEqual([]);
+    expect(buildRows([event], { model, describe: (one) => describe(one, model) })).toEqual([]);
   }
-  expect(follow(NOTHING, event, "ann")).toEqual(NOTHING);
+  expect(applyEvent(EMPTY_FACTS, event, "ann")).toEqual(EMPTY_FACTS);
   expect(summarize(EMPTY_SUMMARY, event, "sue")).toEqual(EMPTY_SUMMARY);
 });
 

@@ -15,7 +15,7 @@ export const channelName = ([first]: readonly Event[]): string => (first?.type =
 export const readChannel = (session: string): Promise<SessionChannel> =>
   callStaff("GET /v1/sessions/{session}/channel", { path: { session } });
 
-const CHANGES_LIMITS: readonly Event["type"][] = ["attachment_pending", "reaction", "opt_out_changed", "resend_requested"];
+const LIMIT_CHANGING_EVENTS: readonly Event["type"][] = ["attachment_pending", "reaction", "opt_out_changed", "resend_requested"];
 
 /** Kept with the conversation, so that returning to it needs no connection. */
 const resources = new WeakMap<ConversationModel, Resource<SessionChannel>>();
@@ -29,7 +29,7 @@ export function useSessionChannel(model: ConversationModel): SessionChannel | nu
   const resource = resources.get(model) ?? new Resource(() => readChannel(session));
   resources.set(model, resource);
   const name = channelName(events.value);
-  const changed = events.value.findLast((event) => messageText(event) !== null || CHANGES_LIMITS.includes(event.type));
+  const changed = events.value.findLast((event) => messageText(event) !== null || LIMIT_CHANGING_EVENTS.includes(event.type));
   const rejected = outbox.value.findLast(({ state }) => state === "refused");
   const isLoading = name !== "" && !resource.data.value && !resource.problem.value;
   // The history arrives in batches, which must not restart the first read.

@@ -4,13 +4,13 @@
  */
 
 import { signal } from "@preact/signals";
-import { Attach, Composer, Held, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
+import { Attach, Composer, HeldFiles, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
-import { save } from "./copy.ts";
+import { saveTranscript } from "./copy.ts";
 import { t } from "./i18n.ts";
 import { Comment, Stars } from "./Survey.tsx";
-import { Unsent } from "./Unsent.tsx";
+import { UnsentFiles } from "./UnsentFiles.tsx";
 import { Waiting } from "./Waiting.tsx";
 
 const Earlier = signal<typeof import("./Earlier.tsx").default | null>(null);
@@ -19,7 +19,7 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
   const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
   // A flow may still ask a question after the chat has ended.
-  const isOver = hasEnded && !chat.asks.value;
+  const isOver = hasEnded && !chat.awaitsAnswer.value;
   const survey = chat.survey.value;
   const [previous, EarlierView] = [chat.previous.value, Earlier.value];
   if (previous && !EarlierView) import("./Earlier.tsx").then((module) => (Earlier.value = module.default), console.error);
@@ -39,21 +39,21 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
           model={model}
           id="log"
           before={previous && EarlierView && <EarlierView previous={previous} model={model} />}
-          unread={chat.unread.first.value}
+          unread={chat.unread.firstSeq.value}
           customer={isOver ? "over" : (text, answer) => model.send(text, { answer })}
         >
           {survey === "stars" && <Stars model={model} />}
           <TypingIndicator model={model} />
-          <Pending model={model} id="pending" onEdit={(text) => (chat.text.value = join(chat.text.value, text))} />
+          <Pending model={model} id="pending" onEdit={(text) => (chat.text.value = prependText(chat.text.value, text))} />
           <Uploads model={model} />
-          <Unsent model={model} />
+          <UnsentFiles model={model} />
           {chat.isGone.value && <p class="event">{t("refused.gone")}</p>}
         </Timeline>
       )}
       <Waiting chat={chat} />
       <Notices chat={chat} />
       {model && survey === "comment" && <Comment chat={chat} model={model} />}
-      {model && <Held files={held} onRemove={(gone) => (model.held.value = held.filter((_, at) => at !== gone))} />}
+      {model && <HeldFiles files={held} onRemove={(gone) => (model.held.value = held.filter((_, at) => at !== gone))} />}
       {model && hasPreview && !isOver && <p class="event">{t("talk.previewed")}</p>}
       {model && canWrite && (
         <Composer
@@ -64,7 +64,7 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
           before={!isOver && <Attach model={model} onFiles={addFiles} />}
           hasFiles={held.length > 0}
           onSend={(text) => {
-            if (text) chat.say(text);
+            if (text) chat.send(text);
             model.files?.add(held);
             model.held.value = [];
           }}
@@ -72,10 +72,10 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
         />
       )}
       <div id="after" hidden={!hasEnded || chat.canReopen.value || survey === "comment"}>
-        <Button primary={!survey} id="again" icon={BubbleIcon} onClick={() => chat.again()}>
+        <Button primary={!survey} id="again" icon={BubbleIcon} onClick={() => chat.startOver()}>
           {t("menu.new")}
         </Button>
-        <Button icon={DownloadIcon} onClick={() => model && save(model, title)}>
+        <Button icon={DownloadIcon} onClick={() => model && saveTranscript(model, title)}>
           {t("menu.save")}
         </Button>
       </div>
@@ -84,16 +84,16 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
 }
 
 function Notices({ chat }: { chat: Chat }) {
-  const left = chat.idle.left.value;
+  const left = chat.idle.secondsLeft.value;
   return (
     <>
       <p id="idle" class="notice" role="alert" hidden={left === null}>
         {left ? t("idle.left", { count: left }) : t("idle.over")}
       </p>
-      <p class="notice" role="status" hidden={chat.line.value !== "reconnecting"}>
+      <p class="notice" role="status" hidden={chat.connectionState.value !== "reconnecting"}>
         {t("line.reconnecting")}
       </p>
-      <p class="notice" role="status" hidden={chat.line.value !== "busy"}>
+      <p class="notice" role="status" hidden={chat.connectionState.value !== "busy"}>
         {t("line.busy")}
       </p>
       {chat.push.hasFailed.value && (
@@ -106,4 +106,4 @@ function Notices({ chat }: { chat: Chat }) {
 }
 
 /** Puts the text of a rejected message above the current draft. */
-const join = (draft: string, text: string): string => (draft.trim() ? `${text}\n${draft}` : text);
+const prependText = (draft: string, text: string): string => (draft.trim() ? `${text}\n${draft}` : text);

@@ -3,13 +3,13 @@
 import { computed, signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { Event } from "../api/index.ts";
-import { rows } from "../conversation/timeline/rows.ts";
+import { buildRows } from "../conversation/timeline/rows.ts";
 import { TimelineRow } from "../conversation/timeline/Timeline.tsx";
 import type { ConversationView } from "../conversation/view.ts";
 import { client } from "./storage.ts";
-import type { Previous } from "./thread.ts";
+import type { PreviousAccess } from "./thread.ts";
 
-async function readEarlier(previous: Previous) {
+async function readEarlier(previous: PreviousAccess) {
   const { session, token } = previous;
   const access = previous.party
     ? previous
@@ -17,13 +17,13 @@ async function readEarlier(previous: Previous) {
   return { party: access.party, events: await readEvents(access) };
 }
 
-async function readEvents(previous: Pick<Previous, "session" | "token">, from = 0): Promise<Event[]> {
+async function readEvents(previous: Pick<PreviousAccess, "session" | "token">, from = 0): Promise<Event[]> {
   const { session, token } = previous;
   const page = await client.call("GET /v1/sessions/{session}/events", { path: { session }, token, query: { from, limit: 500 } });
   return page.more ? [...page.events, ...(await readEvents(previous, page.next))] : page.events;
 }
 
-export default function Earlier({ previous, model }: { previous: Previous; model: ConversationView }) {
+export default function Earlier({ previous, model }: { previous: PreviousAccess; model: ConversationView }) {
   const [earlier, events] = useMemo(() => {
     const read = signal<Awaited<ReturnType<typeof readEarlier>> | null>(null);
     // The current conversation is usable without them.
@@ -43,7 +43,7 @@ export default function Earlier({ previous, model }: { previous: Previous; model
   const messages = events.value.filter(({ type }) => type === "message");
   return (
     <div class="log" id="earlier">
-      {rows(messages, { model: view, describe: () => null }).map((row) => (
+      {buildRows(messages, { model: view, describe: () => null }).map((row) => (
         <TimelineRow
           key={row.key}
           row={row}

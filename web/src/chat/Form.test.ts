@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { FieldShown, ServiceShown } from "../api/index.ts";
-import { check, fieldsOf } from "./Form.tsx";
+import { fieldsOf, validate } from "./Form.tsx";
 
 const field = (name: string, more: Partial<FieldShown> = {}): FieldShown => ({
   name,
@@ -13,14 +13,14 @@ const field = (name: string, more: Partial<FieldShown> = {}): FieldShown => ({
 
 test("spaces count as empty, and an optional field may be empty", () => {
   const fields = [field("name"), field("order", { required: false })];
-  expect(Object.keys(check(fields, { name: "   " }))).toEqual(["name"]);
-  expect(check(fields, { name: "Cora" })).toEqual({});
+  expect(Object.keys(validate(fields, { name: "   " }))).toEqual(["name"]);
+  expect(validate(fields, { name: "Cora" })).toEqual({});
 });
 
 test("an email address is validated before it is sent", () => {
   const fields = [field("email", { kind: "email", required: false })];
-  expect(Object.keys(check(fields, { email: "cora@" }))).toEqual(["email"]);
-  expect(check(fields, { email: " cora@example.com " })).toEqual({});
+  expect(Object.keys(validate(fields, { email: "cora@" }))).toEqual(["email"]);
+  expect(validate(fields, { email: " cora@example.com " })).toEqual({});
 });
 
 const names = (service: Partial<ServiceShown>) =>

@@ -10,21 +10,21 @@ import type { Chat } from "./chat.ts";
 import { t } from "./i18n.ts";
 import { takesMessage } from "./service.ts";
 import { draftScope } from "./site/customer.ts";
-import { known } from "./site/host.ts";
+import { visitor } from "./site/host.ts";
 import { store } from "./storage.ts";
 
-const CONTACT = ["name", "email", "phone"];
-const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
+const CONTACT_FIELDS = ["name", "email", "phone"];
+const INPUT_TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
   text: "text",
   email: "email",
   phone: "tel",
   choice: "text",
   long: "text",
 };
-const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
+const AUTOCOMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
 /** The labels of the console's ready-made questions, with their language. */
-const READY_MADE = new Map<string, [string, "form.address" | "form.phone"]>([
+const PRESET_LABELS = new Map<string, [string, "form.address" | "form.phone"]>([
   ["Email address", ["en", "form.address"]],
   ["Phone number", ["en", "form.phone"]],
   ["E-Mail-Adresse", ["de", "form.address"]],
@@ -32,7 +32,7 @@ const READY_MADE = new Map<string, [string, "form.address" | "form.phone"]>([
 ]);
 
 function translated(label: string): string {
-  const [writtenIn = "", key] = READY_MADE.get(label) ?? [];
+  const [writtenIn = "", key] = PRESET_LABELS.get(label) ?? [];
   return key && !language.value.startsWith(writtenIn) ? t(key) : label;
 }
 
@@ -52,23 +52,23 @@ export function fieldsOf(service: ServiceShown | null): Asked[] {
 
 export const isEmail = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text);
 
-type Troubles = Record<string, string>;
+type FieldErrors = Record<string, string>;
 
 /** The validation errors, by field name. A value that contains only spaces counts as empty. */
-export function check(fields: readonly Asked[], values: Record<string, string>): Troubles {
-  const troubles: Troubles = {};
+export function validate(fields: readonly Asked[], values: Record<string, string>): FieldErrors {
+  const errors: FieldErrors = {};
   for (const { name, kind, required } of fields) {
     const value = values[name]?.trim() ?? "";
-    if (required && !value) troubles[name] = t("form.missing");
-    else if (kind === "email" && value && !isEmail(value)) troubles[name] = t("form.email");
+    if (required && !value) errors[name] = t("form.missing");
+    else if (kind === "email" && value && !isEmail(value)) errors[name] = t("form.email");
   }
-  return troubles;
+  return errors;
 }
 
 /** A signed-in customer is not asked for what the site has passed. `newVisit` sends those values. */
 function isKnown(field: Asked): boolean {
-  const given = known.value as Record<string, string>;
-  return !!given["token"] && CONTACT.includes(field.name) && !check([{ ...field, required: true }], given)[field.name];
+  const given = visitor.value as Record<string, string>;
+  return !!given["token"] && CONTACT_FIELDS.includes(field.name) && !validate([{ ...field, required: true }], given)[field.name];
 }
 
 interface FormProps {
@@ -78,10 +78,10 @@ interface FormProps {
 }
 
 export function Form({ chat, service, hidden }: FormProps) {
-  const troubles = useSignal<Troubles>({});
+  const errors = useSignal<FieldErrors>({});
   const fields = fieldsOf(service).filter((field) => !isKnown(field));
   const isBusy = chat.view.value === "starting";
-  const notice = chat.line.value === "busy" ? t("line.busy") : chat.trouble.value;
+  const notice = chat.connectionState.value === "busy" ? t("line.busy") : chat.formError.value;
 
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -93,17 +93,17 @@ export function Form({ chat, service, hidden }: FormProps) {
     const values = Object.fromEntries(fields.map(({ name }) => [name, read(`field.${name}`)]));
     const text = read("first");
     chat.question.value = text;
-    troubles.value = check(fields, values);
-    const first = Object.keys(troubles.value)[0];
+    errors.value = validate(fields, values);
+    const first = Object.keys(errors.value)[0];
     if (first) return form.querySelector<HTMLElement>(`[name="field.${first}"]`)?.focus();
     const trimmed = Object.entries(values).flatMap(([name, value]) => (value.trim() ? [[name, value.trim()] as const] : []));
     const nick = values["name"]?.trim();
     chat.begin({
       ...(nick ? { nick } : {}),
       text: text.trimEnd(),
-      contact: Object.fromEntries(trimmed.filter(([name]) => CONTACT.includes(name))),
+      contact: Object.fromEntries(trimmed.filter(([name]) => CONTACT_FIELDS.includes(name))),
       data: Object.fromEntries(
-        trimmed.filter(([name]) => !CONTACT.includes(name)).map(([name, value]) => [`customer.${name}`, value]),
+        trimmed.filter(([name]) => !CONTACT_FIELDS.includes(name)).map(([name, value]) => [`customer.${name}`, value]),
       ),
     });
   };
@@ -121,10 +121,10 @@ export function Form({ chat, service, hidden }: FormProps) {
         }}
       />
       {fields.map((field) => (
-        <AskedField key={field.name} field={field} trouble={troubles.value[field.name]} />
+        <FormField key={field.name} field={field} error={errors.value[field.name]} />
       ))}
       <p id="trouble" class={notice ? "trouble" : "unseen"} role="alert">
-        {notice || Object.values(troubles.value)[0]}
+        {notice || Object.values(errors.value)[0]}
       </p>
       <Button type="submit" primary aria-disabled={isBusy}>
         {t(isBusy ? "line.connecting" : takesMessage(service) ? "form.send" : "form.start")}
@@ -133,21 +133,21 @@ export function Form({ chat, service, hidden }: FormProps) {
   );
 }
 
-function AskedField({ field, trouble }: { field: Asked; trouble: string | undefined }) {
+function FormField({ field, error }: { field: Asked; error: string | undefined }) {
   const { name, label, kind, required, choices } = field;
   const kept = draft(store, `field.${draftScope}/${name}`);
-  const given = (known.value as Record<string, string | undefined>)[name];
+  const given = (visitor.value as Record<string, string | undefined>)[name];
   return (
     <Field
       label={label}
       hint={required ? "" : t("form.optional")}
       id={name === "name" ? "nick" : `field-${name}`}
       name={`field.${name}`}
-      type={TYPES[kind]}
-      autocomplete={(COMPLETE[name] ?? "off") as "on"}
+      type={INPUT_TYPES[kind]}
+      autocomplete={(AUTOCOMPLETE[name] ?? "off") as "on"}
       maxLength={name === "name" ? 128 : 1000}
       aria-required={required}
-      error={trouble}
+      error={error}
       value={kept.value || given || ""}
       {...(kind === "long" ? { lines: 2 } : {})}
       {...(kind === "choice"

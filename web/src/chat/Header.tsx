@@ -16,11 +16,11 @@ import {
 } from "../ui/index.tsx";
 import { isHosted } from "./asked.ts";
 import type { Chat } from "./chat.ts";
-import { save } from "./copy.ts";
+import { saveTranscript } from "./copy.ts";
 import { t } from "./i18n.ts";
 import { browserPush } from "./notify/push.ts";
 import { hasSound } from "./notify/sound.ts";
-import { tellSite } from "./site/host.ts";
+import { notifySite } from "./site/host.ts";
 
 interface HeaderProps {
   chat: Chat;
@@ -32,7 +32,7 @@ interface HeaderProps {
 
 export function Header({ chat, title, logo, onBack }: HeaderProps) {
   const partner = chat.partner.value;
-  const state = chat.line.value;
+  const state = chat.connectionState.value;
   return (
     <header>
       {onBack && <Button bare id="back" iconLabel={t("home.back")} icon={RightIcon} onClick={onBack} />}
@@ -50,7 +50,7 @@ export function Header({ chat, title, logo, onBack }: HeaderProps) {
         </p>
       </div>
       {chat.model.value && <Menu chat={chat} title={title} />}
-      {isHosted && <Button bare iconLabel={t("menu.close")} icon={DownIcon} onClick={() => tellSite("close")} />}
+      {isHosted && <Button bare iconLabel={t("menu.close")} icon={DownIcon} onClick={() => notifySite("close")} />}
     </header>
   );
 }
@@ -62,17 +62,17 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
   const isNotified = !!chat.push.choice.value;
 
   useEffect(() => {
-    const away = (event: Event) => {
+    const closeIfOutside = (event: Event) => {
       if (!menu.current?.contains(event.target as Node)) isOpen.value = false;
     };
-    document.addEventListener("pointerdown", away);
-    document.addEventListener("focusin", away);
+    document.addEventListener("pointerdown", closeIfOutside);
+    document.addEventListener("focusin", closeIfOutside);
     return () => {
-      document.removeEventListener("pointerdown", away);
-      document.removeEventListener("focusin", away);
+      document.removeEventListener("pointerdown", closeIfOutside);
+      document.removeEventListener("focusin", closeIfOutside);
     };
   }, []);
-  const then = (act: () => void) => () => {
+  const closeAnd = (act: () => void) => () => {
     isOpen.value = false;
     act();
   };
@@ -98,7 +98,7 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
         }}
       />
       <div class="items" hidden={!isOpen.value}>
-        <Button bare icon={DownloadIcon} onClick={then(() => model && save(model, title))}>
+        <Button bare icon={DownloadIcon} onClick={closeAnd(() => model && saveTranscript(model, title))}>
           {t("menu.save")}
         </Button>
         <Button
@@ -119,11 +119,11 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
           </Button>
         )}
         {chat.ended.value ? (
-          <Button bare icon={BubbleIcon} onClick={then(() => chat.again())}>
+          <Button bare icon={BubbleIcon} onClick={closeAnd(() => chat.startOver())}>
             {t("menu.new")}
           </Button>
         ) : (
-          <Button bare id="end" icon={CloseIcon} onClick={then(() => chat.conversation.value?.close())}>
+          <Button bare id="end" icon={CloseIcon} onClick={closeAnd(() => chat.conversation.value?.close())}>
             {t("menu.end")}
           </Button>
         )}

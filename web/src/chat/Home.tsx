@@ -7,10 +7,10 @@ import type { ArticleShown, EarlierChat, ServiceShown } from "../api/index.ts";
 import { loadMarkdown, Text } from "../conversation/view.ts";
 import { day, language, time } from "../i18n/index.ts";
 import { BubbleIcon, Button, DownIcon, RightIcon, SearchIcon } from "../ui/index.tsx";
-import { asked } from "./asked.ts";
+import { urlOptions } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { t } from "./i18n.ts";
-import { isShown, known } from "./site/host.ts";
+import { isShown, visitor } from "./site/host.ts";
 import { client } from "./storage.ts";
 
 import "./home.css";
@@ -18,18 +18,18 @@ import "./home.css";
 const QUERY_LENGTH_MAX = 200;
 const SEARCH_AFTER_MS = 300;
 
-const { service } = asked;
-const subject = computed(() => (known.value.token ? subjectHash(known.value.token) : ""));
+const { service } = urlOptions;
+const subject = computed(() => (visitor.value.token ? subjectHash(visitor.value.token) : ""));
 const listed = signal({ subject: "", chats: [] as EarlierChat[] });
 /** The list is only in memory, and only the customer who is identified now sees it. */
-const earlier = computed(() => (listed.value.subject === subject.value ? listed.value.chats : []));
+const earlierChats = computed(() => (listed.value.subject === subject.value ? listed.value.chats : []));
 
-export const hasContent = (shown: ServiceShown | null): boolean => !!shown?.articles || earlier.value.length > 0;
+export const hasContent = (shown: ServiceShown | null): boolean => !!shown?.articles || earlierChats.value.length > 0;
 
 /** Reads the list whenever a signed-in customer looks at the widget without a chat. Returns how to stop. */
 export const followEarlier = (chat: Chat) =>
   effect(() => {
-    const identity = known.value.token;
+    const identity = visitor.value.token;
     if (!identity || !isShown.value || chat.view.value !== "form") return;
     let isCurrent = true;
     // A chat can start without the list.
@@ -68,7 +68,7 @@ export function Home({ chat, hasSearch, hidden }: { chat: Chat; hasSearch: boole
             />
           </label>
         )}
-        {text ? <Articles text={text} /> : earlier.value.length > 0 && <EarlierChats chat={chat} />}
+        {text ? <Articles text={text} /> : earlierChats.value.length > 0 && <EarlierChats chat={chat} />}
       </div>
       <Button primary id="write" icon={BubbleIcon} onClick={write}>
         {t("home.write")}
@@ -83,7 +83,7 @@ function Articles({ text }: { text: string }) {
     let isCurrent = true;
     void loadMarkdown();
     const search = async () => {
-      const request = { path: { service }, query: { q: text, language: asked.language || language.value } };
+      const request = { path: { service }, query: { q: text, language: urlOptions.language || language.value } };
       const result = await client.call("GET /v1/services/{service}/articles", request).catch(() => null);
       if (isCurrent) found.value = result?.articles ?? "failed";
     };
@@ -129,7 +129,7 @@ function EarlierChats({ chat }: { chat: Chat }) {
       <p class="trouble" role="alert" hidden={!hasFailed.value}>
         {t("home.unopened")}
       </p>
-      {earlier.value.map(({ session, started_at, open: isOpen, preview }) => (
+      {earlierChats.value.map(({ session, started_at, open: isOpen, preview }) => (
         <button type="button" class="entry" key={session} onClick={() => open(session)}>
           <span class="grow">
             <span class="cut" dir="auto">

@@ -7,7 +7,7 @@ import { messageText, withoutMarkup } from "../conversation/view.ts";
 import { day, daysBetween, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Avatar, Button, CloseIcon } from "../ui/index.tsx";
-import { asked, isHosted } from "./asked.ts";
+import { isHosted, urlOptions } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
@@ -16,20 +16,20 @@ import { home } from "./homeLoader.ts";
 import { t } from "./i18n.ts";
 import { takesMessage } from "./service.ts";
 import { discardStoredChat, lockedFor } from "./site/customer.ts";
-import { isShown, known, tellSite } from "./site/host.ts";
+import { isShown, notifySite, visitor } from "./site/host.ts";
 import { replyTime } from "./waiting.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<ServiceShown | null> }) {
-  const title = asked.title || displayTitle(asked.service, service?.title);
+  const title = urlOptions.title || displayTitle(urlOptions.service, service?.title);
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.count.value;
   document.title = unread ? `(${unread}) ${title}` : title;
   const preview = chat.unread.preview.value;
   const peek = preview && !isShown.value && !lockedFor.value && messageText(preview);
-  useEffect(() => tellSite("unread", { count: unread }), [unread]);
+  useEffect(() => notifySite("unread", { count: unread }), [unread]);
   useEffect(() => {
     document.documentElement.classList.toggle("peeks", !!peek);
-    tellSite("peek", { on: !!peek });
+    notifySite("peek", { on: !!peek });
   }, [!!peek]);
   const loaded = home.value;
   useEffect(() => (service?.resume_by_identity ? loaded?.followEarlier(chat) : undefined), [loaded]);
@@ -37,10 +37,10 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
   const isHome = !!Home && chat.view.value === "form" && !chat.wantsForm.value;
   useFocusAcrossHome(isHome);
   const canGoBack = chat.ended.value
-    ? !!Home || !!(service?.resume_by_identity && known.value.token)
+    ? !!Home || !!(service?.resume_by_identity && visitor.value.token)
     : !!Home && !isHome && chat.view.value === "form";
   const back = () => {
-    if (chat.ended.value) chat.again();
+    if (chat.ended.value) chat.startOver();
     chat.wantsForm.value = false;
   };
   if (lockedFor.value) return <Locked chat={chat} />;
@@ -52,7 +52,7 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
     <main
       class={isForm ? "chat greets" : "chat"}
       onKeyDown={(key) => {
-        if (key.key === "Escape") tellSite("close");
+        if (key.key === "Escape") notifySite("close");
       }}
     >
       <Header chat={chat} title={title} logo={service?.appearance?.logo} onBack={canGoBack ? back : undefined} />
@@ -87,7 +87,7 @@ export function Locked({ chat }: { chat?: Chat }) {
     <main class="chat prompt">
       <p role="status">{t(!explains ? "line.connecting" : chat.ended.value === "token" ? "refused.gone" : "locked.signIn")}</p>
       {explains && <Button onClick={discardStoredChat}>{t("menu.new")}</Button>}
-      {isHosted && <Button onClick={() => tellSite("close")}>{t("menu.close")}</Button>}
+      {isHosted && <Button onClick={() => notifySite("close")}>{t("menu.close")}</Button>}
     </main>
   );
 }
@@ -97,7 +97,7 @@ function Peek({ name, text, onClose }: { name: string; text: string; onClose: ()
   return (
     <div class="peek">
       <Avatar name={name} highlighted />
-      <button type="button" class="said" aria-label={t("peek.open")} onClick={() => tellSite("open")}>
+      <button type="button" class="said" aria-label={t("peek.open")} onClick={() => notifySite("open")}>
         <b dir="auto">{name}</b>
         <span dir="auto">{withoutMarkup(text)}</span>
       </button>
@@ -112,7 +112,7 @@ function Greeting({ service }: { service: ServiceShown | null }) {
   return (
     <div class="hello">
       <h2 dir="auto">
-        {isForLater ? t("form.leave") : isClosed ? opens(service.opens_at) : service?.appearance?.headline || t("form.hello")}
+        {isForLater ? t("form.leave") : isClosed ? opensText(service.opens_at) : service?.appearance?.headline || t("form.hello")}
       </h2>
       {isForLater && <p>{replyTime(service?.opens_at)}</p>}
       {service?.greeting && !isClosed && <p dir="auto">{service.greeting}</p>}
@@ -123,7 +123,7 @@ function Greeting({ service }: { service: ServiceShown | null }) {
   );
 }
 
-function opens(at: string | null | undefined): string {
+function opensText(at: string | null | undefined): string {
   if (!at) return t("form.closed");
   const isToday = daysBetween(Date.now(), at) === 0;
   return isToday ? t("form.opensToday", { time: time(at) }) : t("form.opens", { day: day(at), time: time(at) });

@@ -8,7 +8,7 @@ import type { ServiceShown } from "../api/index.ts";
 import { draft } from "../conversation/view.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Button, Field, StarIcon } from "../ui/index.tsx";
-import { asked } from "./asked.ts";
+import { urlOptions } from "./asked.ts";
 import { t } from "./i18n.ts";
 import { client, store } from "./storage.ts";
 
@@ -21,7 +21,7 @@ interface Props {
 
 export function Rating({ link: { session, token }, service: { value: service } }: Props) {
   const result = useSignal<"" | "survey.done" | "survey.used" | "emails.failed">("");
-  const score = useSignal(SCORES.find((it) => it === asked.score));
+  const score = useSignal(SCORES.find((it) => it === urlOptions.score));
   const typed = draft(store, `draft.invited.${session}/comment`);
   if (result.value === "survey.done" || result.value === "survey.used") typed.value = "";
   const isSending = useSignal(false);
@@ -38,7 +38,7 @@ export function Rating({ link: { session, token }, service: { value: service } }
     const comment = String(new FormData(event.currentTarget).get("comment"));
     send({ score: score.value, comment }).then(() => (result.value = "survey.done"), fail);
   };
-  document.title = asked.title || displayTitle(asked.service, service?.title);
+  document.title = urlOptions.title || displayTitle(urlOptions.service, service?.title);
   return (
     <main class="chat prompt">
       <h1 dir="auto">{document.title}</h1>

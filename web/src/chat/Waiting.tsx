@@ -20,7 +20,7 @@ export function Waiting({ chat }: { chat: Chat }) {
   return (
     <div id="queue" class="place" hidden={!isLater && !isQueued}>
       <div role="status">
-        {isLater ? <Later status={status} email={addressOf(chat)} /> : isQueued && <Position status={status} />}
+        {isLater ? <LaterReply status={status} email={addressOf(chat)} /> : isQueued && <Position status={status} />}
       </div>
       {isLater && conversation && (
         <Address key={conversation.session} status={status} conversation={conversation} known={addressOf(chat)} />
@@ -47,7 +47,7 @@ function Position({ status }: { status: SessionStatus | null }) {
   );
 }
 
-function Later({ status: { reply = {}, queue }, email }: { status: SessionStatus; email: string }) {
+function LaterReply({ status: { reply = {}, queue }, email }: { status: SessionStatus; email: string }) {
   const when = replyTime(reply.opens_at, reply.within_s);
   if (reply.needs_message) {
     return (

@@ -16,7 +16,7 @@ function link(name: string, session = hash.get("session")): { session: string; t
   return session && token ? { session, token } : null;
 }
 
-export const asked = {
+export const urlOptions = {
   service: query.get("service")?.trim() || "support",
   title: query.get("title") ?? "",
   language: query.get("language") ?? "",
@@ -38,12 +38,12 @@ export const asked = {
 } as const;
 
 /** The customer's languages, in order of preference. */
-export const wantedLanguages = [asked.language.replace("_", "-"), ...navigator.languages].filter(Boolean);
+export const wantedLanguages = [urlOptions.language.replace("_", "-"), ...navigator.languages].filter(Boolean);
 
 /** Whether another page shows this one in a frame. */
 export const isFramed = window.parent !== window;
 
 /** The bridge that an app injects into its web view. */
-export const app = isFramed ? undefined : (window as { HoldfastHost?: { postMessage(json: string): void } }).HoldfastHost;
+export const appBridge = isFramed ? undefined : (window as { HoldfastHost?: { postMessage(json: string): void } }).HoldfastHost;
 /** Whether a site or an app says who the customer is. */
-export const isHosted = isFramed || !!app;
+export const isHosted = isFramed || !!appBridge;

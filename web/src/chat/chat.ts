@@ -3,19 +3,19 @@
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import { type Client, type Conversation, type Event, Problem, type ServiceShown, type Start } from "../../client/src/index.ts";
 import { draft, messageText } from "../conversation/view.ts";
-import { asked } from "./asked.ts";
+import { urlOptions } from "./asked.ts";
 import { entryError, type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { discardFields, draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
-import { appDevice, isShown, known, renewIdentity, sitePage } from "./site/host.ts";
+import { appDevice, isShown, renewIdentity, sitePage, visitor } from "./site/host.ts";
 import { isUsable, newClient, store, storedVisit } from "./storage.ts";
 import { SURVEY_STEPS, sendGoodbye } from "./surveySteps.ts";
 import { forgetPrevious, hasLateReply, previousOf, rememberPrevious } from "./thread.ts";
 import { isLooking, isRecent, isVisible, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
-import { calms, Idle } from "./waiting.ts";
+import { cancelsIdle, IdleCountdown } from "./waiting.ts";
 
 /** How often an ended chat that is shown asks whether staff have replied. */
 const REPLY_CHECK_MS = 60_000;
@@ -27,19 +27,19 @@ export class Chat {
   readonly conversation = computed(() => this.model.value?.conversation);
   readonly state = computed(() => this.model.value?.state.value);
   /** The state of a request that starts or reopens a conversation. */
-  private readonly request = signal<"" | "connecting" | "reconnecting" | "busy">("");
-  readonly line = computed(() => this.request.value || (this.state.value?.connection ?? ""));
+  private readonly requestState = signal<"" | "connecting" | "reconnecting" | "busy">("");
+  readonly connectionState = computed(() => this.requestState.value || (this.state.value?.connection ?? ""));
   readonly ended = computed(() => this.state.value?.ended ?? "");
   /** The flow step that waits for the customer's answer, or "". */
   readonly step = signal("");
   /** The open question of the built-in survey, which has its own controls. */
   readonly survey = computed(() => (this.ended.value ? SURVEY_STEPS.get(this.step.value) : undefined));
   /** Whether a custom flow waits for an answer from the message box, which it may do after the end too. */
-  readonly asks = computed(() => this.step.value !== "" && !this.survey.value);
+  readonly awaitsAnswer = computed(() => this.step.value !== "" && !this.survey.value);
   /** Why the server rejected the form. */
-  readonly trouble = signal("");
+  readonly formError = signal("");
   readonly unread = new Unread();
-  readonly idle = new Idle();
+  readonly idle = new IdleCountdown();
   readonly push: Push;
   readonly question = draft(store, `question.${draftScope}`);
   /** Whether the customer has left the home for the form. */
@@ -50,7 +50,7 @@ export class Chat {
   /** Whether the next message continues the ended conversation in a new one. */
   readonly canReopen = computed(() => {
     const state = this.state.value;
-    const canContinue = !!this.service.value?.continue && !!state && (!!asked.resume || hasLateReply(state));
+    const canContinue = !!this.service.value?.continue && !!state && (!!urlOptions.resume || hasLateReply(state));
     return this.ended.value === "over" && !this.isGone.value && (this.keepsThread || canContinue);
   });
   /** Its token has expired, or it was erased. */
@@ -59,14 +59,14 @@ export class Chat {
   );
   readonly previous = computed(() => this.model.value && previousOf(this.name, this.model.value.session));
   /** Whether the browser has a conversation that could get a reply. */
-  readonly isKept = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
+  readonly mayGetReply = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
   private readonly unreadEvents = computed(() => this.state.value?.unread ?? []);
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   /** The email address from the form. */
   email = "";
   /** The conversation's name in storage. */
-  private name = asked.service;
+  private name = urlOptions.service;
   private client: Client | undefined;
 
   constructor(service: ReadonlySignal<ServiceShown | null>) {
@@ -74,8 +74,8 @@ export class Chat {
     this.push = new Push(store, service);
     const own = storedVisit();
     // A link's conversation is stored beside the customer's own one, unless they are the same.
-    const resume = isUsable(own) && own?.session === asked.resume?.session ? null : asked.resume;
-    const linked = asked.invited ?? resume;
+    const resume = isUsable(own) && own?.session === urlOptions.resume?.session ? null : urlOptions.resume;
+    const linked = urlOptions.invited ?? resume;
     if (linked) this.name = `invited.${linked.session}`;
     if (resume && !isUsable(storedVisit(this.name))) void this.enter({ resume: resume.token, invited: resume.session });
     else void this.enter();
@@ -83,20 +83,22 @@ export class Chat {
     window.addEventListener("storage", () => {
       const before = session;
       session = storedVisit(this.name)?.session;
-      if (session !== before) this.elsewhere();
+      if (session !== before) this.openIfStartedElsewhere();
     });
     // A customer who signs in may have a conversation on another device.
-    let { token } = known.peek();
-    known.subscribe((next) => {
+    let { token } = visitor.peek();
+    visitor.subscribe((next) => {
       const wasLocked = lockedFor.peek();
-      if (next.token && next.token !== token) queueMicrotask(() => (wasLocked ? this.enterIdentified() : this.elsewhere(true)));
+      if (next.token && next.token !== token)
+        queueMicrotask(() => (wasLocked ? this.enterIdentified() : this.openIfStartedElsewhere(true)));
       token = next.token;
     });
     computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
     effect(() => this.updateUnread());
     effect(() => {
       const [page, conversation] = [sitePage.value, this.conversation.value];
-      if (page && conversation && !lockedFor.value && this.line.value === "connected") this.pages.report(conversation, page);
+      if (page && conversation && !lockedFor.value && this.connectionState.value === "connected")
+        this.pages.report(conversation, page);
       else this.pages.stop();
     });
     effect(() => {
@@ -104,7 +106,7 @@ export class Chat {
         this.conversation.value?.registerDevice(appDevice.value).catch(console.error);
     });
     effect(() => {
-      if (this.ended.value) this.idle.over();
+      if (this.ended.value) this.idle.stop();
       void this.findReply();
     });
     setInterval(() => isShown.value && this.findReply(), REPLY_CHECK_MS);
@@ -118,7 +120,7 @@ export class Chat {
 
   /** Whether an invitation or a resume link opened the conversation. */
   private get isInvited(): boolean {
-    return this.name !== asked.service;
+    return this.name !== urlOptions.service;
   }
 
   /** A link may have been passed on, so its holder continues in an unverified conversation instead. */
@@ -138,10 +140,10 @@ export class Chat {
     return this.view.value === "talk";
   }
 
-  say(text: string): void {
+  send(text: string): void {
     const conversation = this.conversation.value;
-    this.unread.first.value = undefined;
-    if (!conversation || !this.canReopen.value || this.asks.value) conversation?.send(text);
+    this.unread.firstSeq.value = undefined;
+    if (!conversation || !this.canReopen.value || this.awaitsAnswer.value) conversation?.send(text);
     else if (this.keepsThread) void this.reopen(conversation, text);
     else void this.enter({ text, invited: conversation.session, continues: conversation.access.token });
   }
@@ -150,7 +152,7 @@ export class Chat {
    * Returns to the form with all unsent text, or opens the conversation that another tab has started
    * meanwhile.
    */
-  again(): void {
+  startOver(): void {
     const unsent = this.state.value?.outbox.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
     this.leave();
@@ -159,7 +161,7 @@ export class Chat {
     this.comment.value = "";
     this.question.value = kept.join("\n\n");
     this.wantsForm.value = true;
-    this.elsewhere();
+    this.openIfStartedElsewhere();
   }
 
   /** Drops the previous customer's conversation without closing it. */
@@ -167,24 +169,24 @@ export class Chat {
     this.leave();
     this.push.reset();
     this.wantsForm.value = false;
-    this.trouble.value = "";
-    this.elsewhere();
+    this.formError.value = "";
+    this.openIfStartedElsewhere();
   }
 
   /** The text stays in the draft until the new conversation exists. If that is rejected, it moves to the form. */
   private async reopen(closed: Conversation, text: string): Promise<void> {
     this.text.value = text;
-    if (this.request.value) return;
-    this.request.value = "connecting";
+    if (this.requestState.value) return;
+    this.requestState.value = "connecting";
     const isGoodbye = await sendGoodbye(closed, text);
     const next = isGoodbye || this.conversation.value !== closed ? closed : await closed.reopen().catch(() => null);
     if (this.conversation.value !== closed) return;
-    this.request.value = "";
-    if (!next) return this.again();
+    this.requestState.value = "";
+    if (!next) return this.startOver();
     if (!isGoodbye) this.open(next);
     if (!this.text.value.startsWith(text)) return;
     this.text.value = this.text.value.slice(text.length).trimStart();
-    if (!isGoodbye) this.say(text);
+    if (!isGoodbye) this.send(text);
   }
 
   /** Starts a conversation, or without fields resumes one. The form stays usable during the lookup. */
@@ -194,16 +196,16 @@ export class Chat {
     this.client?.stop();
     const own = newClient({
       name: this.name,
-      identity: known.peek().token && !this.isInvited ? () => known.peek().token : undefined,
+      identity: visitor.peek().token && !this.isInvited ? () => visitor.peek().token : undefined,
       isBackground: () => !isVisible(),
-      onRetry: ({ code }) => (this.request.value &&= code === "busy" ? "busy" : "reconnecting"),
+      onRetry: ({ code }) => (this.requestState.value &&= code === "busy" ? "busy" : "reconnecting"),
     });
     this.client = own;
     if (creating) {
       this.view.value = "starting";
       this.wantsForm.value = true;
-      this.trouble.value = "";
-      this.request.value = "connecting";
+      this.formError.value = "";
+      this.requestState.value = "connecting";
     }
     try {
       // A locked chat connects too, so that it keeps its queue position and counts replies.
@@ -215,16 +217,16 @@ export class Chat {
       discardFields();
       this.open(conversation);
       // The stored chat appears at once, but may have ended while another device began the next.
-      const next = stored && !creating && known.peek().token && (await own.resume());
+      const next = stored && !creating && visitor.peek().token && (await own.resume());
       if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
       const isRenewed = mayRenew && this.client === own && (await renewIdentity(problem));
       if (isRenewed && this.client === own && (creating || session)) return this.enter(creating ?? undefined, false, session);
       if (this.client !== own || !creating) return;
       // Shows the form again with its input, unless the customer has signed out.
-      if (creating.resume) this.name = asked.service;
+      if (creating.resume) this.name = urlOptions.service;
       if (problem instanceof Problem) this.question.value ||= creating.text ?? "";
-      this.trouble.value = entryError(creating, problem);
+      this.formError.value = entryError(creating, problem);
       this.show(null);
     }
   }
@@ -238,7 +240,7 @@ export class Chat {
   private open(conversation: Conversation): void {
     const shown = this.conversation.peek();
     if (shown && shown.session !== conversation.session) rememberPrevious(this.name, shown, conversation.session);
-    conversation.onEvent((event) => this.happened(event, conversation));
+    conversation.onEvent((event) => this.onEvent(event, conversation));
     this.email = storedVisit(this.name)?.email ?? "";
     this.push.follow(conversation);
     this.show(conversation);
@@ -246,20 +248,20 @@ export class Chat {
 
   private show(conversation: Conversation | null): void {
     batch(() => {
-      this.idle.over();
+      this.idle.stop();
       this.unread.clear();
       this.unread.noteAppearance();
       this.model.value = conversation && viewOf(conversation);
-      this.request.value = "";
+      this.requestState.value = "";
       this.view.value = conversation ? "talk" : "form";
     });
   }
 
-  private happened(event: Event, conversation: Conversation): void {
+  private onEvent(event: Event, conversation: Conversation): void {
     const model = this.model.value;
     if (model?.conversation !== conversation) return;
-    if (event.type === "idle_alert" && !this.ended.value) this.idle.count(event.closes_at);
-    if (calms(event, model)) this.idle.over();
+    if (event.type === "idle_alert" && !this.ended.value) this.idle.start(event.closes_at);
+    if (cancelsIdle(event, model)) this.idle.stop();
     // The receipt goes out at once, because the chat may close right after this message.
     if (messageText(event) !== null && isRecent(event) && isLooking()) conversation.markRead();
   }
@@ -275,15 +277,15 @@ export class Chat {
     forgetPrevious(this.name);
     this.client?.stop();
     this.client = undefined;
-    this.name = asked.service;
+    this.name = urlOptions.service;
     this.show(null);
   }
 
   /** Opens a conversation that another tab or device has started, but only if this tab shows the form. */
-  private elsewhere(asksServer = false): void {
+  private openIfStartedElsewhere(asksServer = false): void {
     const visit = storedVisit(this.name);
     if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;
-    if (visit && !this.isInvited && !known.peek().token) lockIfPrivate();
+    if (visit && !this.isInvited && !visitor.peek().token) lockIfPrivate();
     // An app that answers with another invalid identity is not asked again.
     void this.enter(undefined, !asksServer);
   }
@@ -292,7 +294,7 @@ export class Chat {
   private updateUnread(): void {
     const [unread, conversation] = [this.unreadEvents.value, this.conversation.value];
     const isSeen = this.unread.isSeen(unread);
-    if (isSeen && unread[0]) this.unread.first.value = unread[0].seq;
+    if (isSeen && unread[0]) this.unread.firstSeq.value = unread[0].seq;
     this.unread.show(isSeen ? [] : unread);
     if (isSeen) conversation?.markRead();
     conversation?.checkBackground();

@@ -4,28 +4,27 @@ import type { Event } from "../api/index.ts";
 import { type ConversationView, describeForCustomer } from "../conversation/view.ts";
 import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
-import { appSaves, tellSite } from "./site/host.ts";
+import { appSavesFiles, notifySite } from "./site/host.ts";
 
 /** Removes Unicode bidi isolates, because some editors show them as visible characters. */
-const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
+const stripIsolates = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
 
-export function lines(model: ConversationView): string[] {
+export function transcriptLines(model: ConversationView): string[] {
   const name = (by?: number) => (model.isMine(by) ? t("talk.you") : model.party(by)?.nick || t("talk.someone"));
   const line = (event: Event): string[] => {
     if (event.type === "message") return [`${time(event.at)} ${name(event.by)}: ${event.text}`];
     if (event.type === "notice" && event.kind === "url") return [`${time(event.at)} ${name(event.by)}: ${event.url}`];
-    const told = describeForCustomer(event, model);
-    return told ? [`${time(event.at)} ${plain(told)}`] : [];
+    const description = describeForCustomer(event, model);
+    return description ? [`${time(event.at)} ${stripIsolates(description)}`] : [];
   };
   return model.events.value.flatMap(line);
 }
 
-/** Downloads the transcript. */
-export function save(model: ConversationView, title: string): void {
+export function saveTranscript(model: ConversationView, title: string): void {
   const began = model.events.value[0]?.at ?? new Date().toISOString();
-  const text = [title, fullTime(began), "", ...lines(model), ""].join("\r\n");
-  const name = `${t("copy.title", { day: plain(day(began)) })}.txt`;
-  if (appSaves.value) return tellSite("download", { name, text });
+  const text = [title, fullTime(began), "", ...transcriptLines(model), ""].join("\r\n");
+  const name = `${t("copy.title", { day: stripIsolates(day(began)) })}.txt`;
+  if (appSavesFiles.value) return notifySite("download", { name, text });
   const link = document.createElement("a");
   // The byte order mark tells older editors that the file is UTF-8.
   link.href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/plain;charset=utf-8" }));

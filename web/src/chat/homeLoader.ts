@@ -2,11 +2,11 @@
 
 import { signal } from "@preact/signals";
 import type { ServiceShown } from "../api/index.ts";
-import { asked } from "./asked.ts";
+import { urlOptions } from "./asked.ts";
 
 export const home = signal<typeof import("./Home.tsx") | null>(null);
 
 export async function loadHome(service: ServiceShown | null): Promise<void> {
-  if (asked.invited || !(service?.articles || service?.resume_by_identity)) return;
+  if (urlOptions.invited || !(service?.articles || service?.resume_by_identity)) return;
   await import("./Home.tsx").then((module) => (home.value = module), console.error);
 }

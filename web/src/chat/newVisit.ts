@@ -2,9 +2,9 @@
 
 import { Problem, type Start } from "../../client/src/index.ts";
 import { errorText, language } from "../i18n/index.ts";
-import { asked, wantedLanguages } from "./asked.ts";
+import { urlOptions, wantedLanguages } from "./asked.ts";
 import { t } from "./i18n.ts";
-import { data, known, sitePage } from "./site/host.ts";
+import { siteData, sitePage, visitor } from "./site/host.ts";
 
 export interface FormValues {
   nick?: string;
@@ -13,7 +13,7 @@ export interface FormValues {
   data: Record<string, string>;
 }
 
-export const only = (fields: Record<string, string | undefined>): Record<string, string> =>
+export const withoutEmpty = (fields: Record<string, string | undefined>): Record<string, string> =>
   Object.fromEntries(Object.entries(fields).filter((field): field is [string, string] => !!field[1]));
 
 export const customerData = (given: Record<string, string>): Record<string, string> =>
@@ -23,21 +23,23 @@ export const customerData = (given: Record<string, string>): Record<string, stri
 const customerLanguage = (): string => (language.value.startsWith("en") && wantedLanguages[0]) || language.value;
 
 export function newVisit(fields: FormValues, isInvited: boolean): Start {
-  const { name, email, phone } = known.value;
-  const contact = { ...only({ name, email, phone }), ...fields.contact };
-  const given = { ...customerData(data.value), ...fields.data };
+  const { name, email, phone } = visitor.value;
+  const contact = { ...withoutEmpty({ name, email, phone }), ...fields.contact };
+  const given = { ...customerData(siteData.value), ...fields.data };
   // Unless somebody has chosen the language, the server may replace it by the contact's or the detected one.
-  const guess = asked.language || given["customer.language"] ? "" : customerLanguage();
+  const guess = urlOptions.language || given["customer.language"] ? "" : customerLanguage();
   const own = {
     "customer.language": customerLanguage(),
-    ...only({ "customer.language_guess": guess, "customer.page": sitePage.value }),
+    ...withoutEmpty({ "customer.language_guess": guess, "customer.page": sitePage.value }),
     ...given,
   };
   return {
-    ...only({ nick: fields.nick || name, text: fields.text }),
+    ...withoutEmpty({ nick: fields.nick || name, text: fields.text }),
     ...(Object.keys(contact).length && !isInvited ? { contact } : {}),
     ...(Object.keys(own).length && !isInvited ? { data: own } : {}),
-    ...(isInvited && asked.invited ? { invitation: asked.invited.invitation, invited: asked.invited.session } : {}),
+    ...(isInvited && urlOptions.invited
+      ? { invitation: urlOptions.invited.invitation, invited: urlOptions.invited.session }
+      : {}),
   };
 }
 

@@ -1,7 +1,7 @@
 /** The service's public description, which includes the pre-chat form and the opening hours. */
 
 import type { ServiceShown } from "../api/index.ts";
-import { asked, isFramed } from "./asked.ts";
+import { isFramed, urlOptions } from "./asked.ts";
 import { client } from "./storage.ts";
 
 /** Whether the service is closed, but lets the customer leave a message for the next agent. */
@@ -28,5 +28,5 @@ export function followPreview(show: (service: ServiceShown) => void): void {
  * Fetches the service's description. Resolves to null if the request fails. Without a description, the form
  * asks only for a name and a question.
  */
-export const describe = (): Promise<ServiceShown | null> =>
-  client.service(asked.language || navigator.language).catch(() => null);
+export const fetchService = (): Promise<ServiceShown | null> =>
+  client.service(urlOptions.language || navigator.language).catch(() => null);

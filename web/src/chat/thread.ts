@@ -1,11 +1,11 @@
 /** What connects a conversation with the one before it, and whether a closed one invites an answer. */
 
 import type { Conversation, State } from "../../client/src/index.ts";
-import { asked } from "./asked.ts";
+import { urlOptions } from "./asked.ts";
 import { store } from "./storage.ts";
 
 /** Access to the conversation that `next` continues. */
-export interface Previous {
+export interface PreviousAccess {
   session: string;
   token: string;
   /** Absent if `token` is that of a link, which must be exchanged first. */
@@ -22,10 +22,10 @@ export function rememberPrevious(name: string, { session, access, party }: Conve
 export const forgetPrevious = (name: string): void => store.remove(keyOf(name));
 
 /** The link in an emailed reply opens its question too. */
-export function previousOf(name: string, session: string): Previous | undefined {
-  const stored = store.get<Previous>(keyOf(name));
+export function previousOf(name: string, session: string): PreviousAccess | undefined {
+  const stored = store.get<PreviousAccess>(keyOf(name));
   if (stored?.next === session) return stored;
-  return asked.previous && asked.resume?.session === session ? { ...asked.previous, next: session } : undefined;
+  return urlOptions.previous && urlOptions.resume?.session === session ? { ...urlOptions.previous, next: session } : undefined;
 }
 
 /** Whether an agent has replied to a message that the customer left, so that the customer could not answer in time. */

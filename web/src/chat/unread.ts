@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Event } from "../../client/src/index.ts";
-import { app } from "./asked.ts";
+import { appBridge } from "./asked.ts";
 import { ring } from "./notify/sound.ts";
 import { lockedFor } from "./site/customer.ts";
 import { isShown } from "./site/host.ts";
@@ -17,16 +17,16 @@ export const isRecent = ({ at }: Event): boolean => client.clock.now() - Date.pa
 
 export const isVisible = (): boolean => isShown.value && !lockedFor.value && document.visibilityState === "visible";
 
-export const isLooking = (): boolean => isVisible() && (!!app || document.hasFocus());
+export const isLooking = (): boolean => isVisible() && (!!appBridge || document.hasFocus());
 
 export class Unread {
   readonly count = signal(0);
   /** The message that is shown above the button while the widget is closed. */
   readonly preview = signal<Event | undefined>(undefined);
   /** The `seq` of the first message that was unread when the customer returned. */
-  readonly first = signal<number | undefined>(undefined);
+  readonly firstSeq = signal<number | undefined>(undefined);
   /** The latest message that was counted. */
-  private counted = 0;
+  private countedSeq = 0;
   /** When the chat last appeared, by the server's clock. */
   private appearedAt = 0;
 
@@ -42,9 +42,9 @@ export class Unread {
 
   show(unread: readonly Event[]): void {
     const last = unread.at(-1);
-    const isNew = last && last.seq > this.counted && isRecent(last);
+    const isNew = last && last.seq > this.countedSeq && isRecent(last);
     const previewed = isNew ? last.seq : this.preview.peek()?.seq;
-    this.counted = Math.max(this.counted, last?.seq ?? 0);
+    this.countedSeq = Math.max(this.countedSeq, last?.seq ?? 0);
     this.count.value = unread.length;
     this.preview.value = unread.find(({ seq }) => seq === previewed);
     if (isNew) ring();
@@ -52,8 +52,8 @@ export class Unread {
 
   /** Call it for each new conversation. */
   clear(): void {
-    this.counted = 0;
-    this.first.value = undefined;
+    this.countedSeq = 0;
+    this.firstSeq.value = undefined;
     this.show([]);
   }
 }

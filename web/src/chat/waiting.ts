@@ -17,33 +17,33 @@ export function replyTime(opensAt: string | null | undefined, withinSeconds?: nu
 }
 
 /** Seconds until an idle chat is closed, by the server's clock; null while it is not idle. */
-export class Idle {
-  readonly left = signal<number | null>(null);
+export class IdleCountdown {
+  readonly secondsLeft = signal<number | null>(null);
   private timer: Timer | undefined;
 
-  count(closesAt: string): void {
-    this.over();
+  start(closesAt: string): void {
+    this.stop();
     const tick = () => {
-      this.left.value = client.clock.secondsUntil(closesAt);
+      this.secondsLeft.value = client.clock.secondsUntil(closesAt);
     };
     tick();
     this.timer = setInterval(tick, 1000);
   }
 
-  over(): void {
+  stop(): void {
     clearInterval(this.timer);
-    this.left.value = null;
+    this.secondsLeft.value = null;
   }
 }
 
-const PEOPLE = ["customer", "agent", "supervisor", "bot"];
+const PARTICIPANT_ROLES = ["customer", "agent", "supervisor", "bot"];
 
 /**
  * Whether an event cancels the idle countdown. The flow's own reminder, a new nickname and a read receipt do
  * not.
  */
-export function calms(event: Event, model: ConversationView): boolean {
-  if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
+export function cancelsIdle(event: Event, model: ConversationView): boolean {
+  if (event.type === "message") return PARTICIPANT_ROLES.includes(model.party(event.by)?.role ?? "");
   if (event.type === "notice") return resetsIdle(event);
   return event.type === "closed";
 }

@@ -7,7 +7,7 @@ import { availableTags } from "../staff/choices.ts";
 import { ErrorLine } from "../staff/parts/FormDialog.tsx";
 import { Menu } from "../staff/parts/Menu.tsx";
 import { Tags } from "../staff/parts/Tags.tsx";
-import { tint } from "../staff/parts/tint.ts";
+import { tintClass } from "../staff/parts/tint.ts";
 import { problemText, useAction } from "../staff/requests.ts";
 import { Avatar, Button, EditIcon } from "../ui/index.tsx";
 import { EditDialog, FindDialog, MergeDialog } from "./deferred.ts";
@@ -94,7 +94,7 @@ export function ContactPanel({
     <>
       <section class="contact-section contact-profile" data-contact={profile?.contact_id}>
         <div class="row who">
-          <Avatar name={name} class={`big ${tint(name)}`} />
+          <Avatar name={name} class={`big ${tintClass(name)}`} />
           <div class="grow">
             <h2 dir="auto">{name}</h2>
             {status}

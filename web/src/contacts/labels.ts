@@ -4,12 +4,12 @@ import type { ContactSummary } from "../api/index.ts";
 import { isolate } from "../i18n/index.ts";
 import { tContact } from "./i18n.ts";
 
-const KNOWN = ["identity", "channel", "customer", "email", "phone", "name", "page", "subject", "language"] as const;
+const TRANSLATED_KEYS = ["identity", "channel", "customer", "email", "phone", "name", "page", "subject", "language"] as const;
 
 /** "Order number" for `customer.order_number`. Identifier kinds and common keys are translated. */
 export function labelOf(key: string): string {
   const bare = key.replace(/^(customer|staff|system)\./, "");
-  const known = KNOWN.find((name) => name === bare);
+  const known = TRANSLATED_KEYS.find((name) => name === bare);
   if (known) return tContact(`field.${known}`);
   const words = bare.replace(/[._-]+/g, " ").trim();
   return words.charAt(0).toLocaleUpperCase() + words.slice(1);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Contact, ContactIdentifier, HistoryEntry } from "../api/index.ts";
-import { attributeChanges, attributesOf, conflicts, repeatsIdentifier, timeline } from "./profile.ts";
+import { attributeChanges, attributesOf, conflicts, orderHistory, repeatsIdentifier } from "./profile.ts";
 
 test("attributes that staff set win over what the customer typed", () => {
   const contact = { attributes: { city: "Bonn" }, conversation_attributes: { city: "Köln", plan: "old", pet: "cat" } };
@@ -32,5 +32,5 @@ test("an edit holds only what changed", () => {
 test("open conversations come first, and the shown one is omitted", () => {
   const record = (session: string, ended: string | null) => ({ at: session, record: { session, ended } });
   const entries = [record("shown", null), { at: "call", item: {} }, record("closed", "noon"), record("open", null)];
-  expect(timeline(entries as HistoryEntry[], "shown").map(({ at }) => at)).toEqual(["open", "call", "closed"]);
+  expect(orderHistory(entries as HistoryEntry[], "shown").map(({ at }) => at)).toEqual(["open", "call", "closed"]);
 });

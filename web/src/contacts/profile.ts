@@ -42,7 +42,7 @@ export function attributeChanges(before: Attributes, rows: readonly { key: strin
 export const isOpen = ({ record }: HistoryEntry): boolean => record !== undefined && record.ended === null;
 
 /** Open conversations first, otherwise in the server's order, without the one that the page shows. */
-export function timeline(entries: readonly HistoryEntry[], shown = ""): HistoryEntry[] {
+export function orderHistory(entries: readonly HistoryEntry[], shown = ""): HistoryEntry[] {
   const others = entries.filter(({ record }) => record?.session !== shown);
   return [...others.filter(isOpen), ...others.filter((entry) => !isOpen(entry))];
 }

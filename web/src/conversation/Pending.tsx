@@ -7,7 +7,7 @@ import { errorText, t } from "../i18n/index.ts";
 import { Button, ClockIcon } from "../ui/index.tsx";
 import { introText } from "./content/answers.ts";
 import type { ConversationView } from "./model.ts";
-import { Linked } from "./text/Text.tsx";
+import { LinkedText } from "./text/Text.tsx";
 
 interface PendingProps {
   model: ConversationView;
@@ -35,7 +35,7 @@ export function Pending({ model, onEdit, explain = errorText, describeWrite = ()
           <div key={entry.frame.id} class={`message mine last ${entry.state}`} data-id={entry.frame.id}>
             <div class="what" {...(isRejected ? { tabIndex: 0 } : {})}>
               <p class="text" dir="auto">
-                <Linked text={entry.frame.content ? introText(text, entry.frame.content) : text} />
+                <LinkedText text={entry.frame.content ? introText(text, entry.frame.content) : text} />
               </p>
             </div>
             {isRejected ? (

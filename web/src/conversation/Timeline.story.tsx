@@ -16,7 +16,7 @@ const long = sampleModel("agent", [
   ...Array.from({ length: 2000 }, (_, at) => ({ type: "message" as const, by: 1 + (at % 2), text: `Message ${at + 1}` })),
 ]);
 
-const Sheet = ({ model, staff }: { model: ConversationModel; staff?: boolean }) => {
+const StoryPane = ({ model, staff }: { model: ConversationModel; staff?: boolean }) => {
   const text = draft(store, model.session);
   return (
     <div class="sheet">
@@ -27,11 +27,11 @@ const Sheet = ({ model, staff }: { model: ConversationModel; staff?: boolean }) 
         <TypingIndicator model={model} />
         <Pending model={model} onEdit={(taken) => (text.value = taken)} />
       </Timeline>
-      <Composer draft={text} onSend={(said) => model.send(said)} />
+      <Composer draft={text} onSend={(message) => model.send(message)} />
     </div>
   );
 };
 
-export const Agent = () => <Sheet model={agent} staff />;
-export const Customer = () => <Sheet model={customer} />;
-export const TwoThousandEvents = () => <Sheet model={long} staff />;
+export const Agent = () => <StoryPane model={agent} staff />;
+export const Customer = () => <StoryPane model={customer} />;
+export const TwoThousandEvents = () => <StoryPane model={long} staff />;

@@ -9,12 +9,12 @@ export function TypingIndicator({ model }: { model: ConversationView }) {
   return (
     <div class="writing">
       {[...model.typists.value].map(([party, preview]) => {
-        const who = model.parties.value.get(party);
+        const typist = model.parties.value.get(party);
         return (
-          <div key={party} class={`message theirs last ${who?.role ?? ""}`}>
-            <Avatar name={who?.nick ?? ""} highlighted={who?.role !== "customer"} />
+          <div key={party} class={`message theirs last ${typist?.role ?? ""}`}>
+            <Avatar name={typist?.nick ?? ""} highlighted={typist?.role !== "customer"} />
             <div class="what">
-              <div class={preview ? "author" : "unseen"}>{t("talk.typing", { name: nameOf(who) })}</div>
+              <div class={preview ? "author" : "unseen"}>{t("talk.typing", { name: nameOf(typist) })}</div>
               {preview ? (
                 <span class="preview" dir="auto">
                   {preview}

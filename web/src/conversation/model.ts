@@ -12,11 +12,11 @@ export interface ModelOptions extends Omit<TranscriptOptions, "onChange"> {
   through?: string;
 }
 
-type Signals = "events" | "parties" | "outbox" | "typists" | "answers" | "originals" | "read";
+type SignalName = "events" | "parties" | "outbox" | "typists" | "answers" | "originals" | "read";
 
 /** What the shared components need. The widget derives it from the client library's state. */
 export type ConversationView = Pick<ConversationModel, "session" | "files" | "send" | "isMine" | "party" | "withdraw"> & {
-  readonly [Name in Signals]: ReadonlySignal<ConversationModel[Name]["value"]>;
+  readonly [Name in SignalName]: ReadonlySignal<ConversationModel[Name]["value"]>;
 };
 
 const staffFiles = (session: string, token: () => string): FileTransport => ({

@@ -24,7 +24,7 @@ export const describeForStaff: DescribeEvent = (event, model) => {
     case "disposition":
       return tStaff("event.disposition", { code: event.code });
     case "data":
-      return tStaff("event.data", { data: pairs(event.set) });
+      return tStaff("event.data", { data: pairsText(event.set) });
     case "idle_alert":
       return tStaff("event.idle");
     case "stopped":
@@ -41,7 +41,7 @@ export function dataLabel(key: string): string {
   return key.startsWith("customer.") ? tStaff("event.customerData", { name: isolate(name) }) : name;
 }
 
-const pairs = (set: Record<string, string> = {}): string =>
+const pairsText = (set: Record<string, string> = {}): string =>
   Object.entries(set)
     .map(([key, value]) => `${dataLabel(key)} = ${isolate(String(value))}`)
     .join(", ");

@@ -22,8 +22,8 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
   }
   if (field === "cc" && "cc" in event) return { ...event, cc: redactText(event.cc?.join(", ") ?? "", ranges).split(", ") };
   if (event.type === "message" && field !== "text") {
-    const { template, attributes, ...plain } = event;
-    return plain;
+    const { template, attributes, ...stripped } = event;
+    return stripped;
   }
   if (event.type === "action" && event.step === "proposed") return { ...event, bound: hide("bound", event.bound) };
   if (event.type === "joined") return { ...event, party: { ...event.party, nick: redactText(event.party.nick, ranges) } };

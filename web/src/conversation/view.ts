@@ -4,7 +4,7 @@ export { Composer } from "./composer/Composer.tsx";
 export { draft } from "./composer/draft.ts";
 export { messageText, resetsIdle } from "./events.ts";
 export { Attach } from "./files/Attach.tsx";
-export { Held } from "./files/Held.tsx";
+export { HeldFiles } from "./files/HeldFiles.tsx";
 export { Uploads } from "./files/Uploads.tsx";
 export type { ConversationView } from "./model.ts";
 export { Pending } from "./Pending.tsx";

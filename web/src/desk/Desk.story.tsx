@@ -5,9 +5,9 @@ import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
 import { clock, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { Bulk } from "./inbox/bulk.ts";
-import { Line } from "./list/Line.tsx";
+import { ChatRow } from "./list/ChatRow.tsx";
 import { Offer } from "./list/Offer.tsx";
-import { People } from "./side/People.tsx";
+import { Participants } from "./side/Participants.tsx";
 import { Person } from "./side/Person.tsx";
 import { Conversation } from "./state/conversation.ts";
 
@@ -28,7 +28,7 @@ const open = (session: string, more: Pick<ModelOptions, "onEvent">) =>
   });
 
 /** A conversation with these events, the last of which happened `ago` seconds ago. */
-function conversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
+function sampleConversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
   const readStatus = async () => ({ waiting_since: new Date(clock.now() - ago * 1000).toISOString() });
   const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann", readStatus }, "assigned");
   const whole: Loose[] = [
@@ -43,11 +43,11 @@ function conversation(nick: string, ago: number, events: readonly Loose[]): Conv
   return one;
 }
 
-const ask = (text: string): Loose[] => [...GREETING, { type: "message", by: 1, text }];
+const withQuestion = (text: string): Loose[] => [...GREETING, { type: "message", by: 1, text }];
 const list = [
-  conversation("Tomasz", 372, ask("Is anybody there? I have to leave at noon")),
-  conversation("Noor", 240, ask("لم يصلني رقم تتبع الشحنة بعد")),
-  conversation("Leyla", 12, ask("Wonderful, thank you!")),
+  sampleConversation("Tomasz", 372, withQuestion("Is anybody there? I have to leave at noon")),
+  sampleConversation("Noor", 240, withQuestion("لم يصلني رقم تتبع الشحنة بعد")),
+  sampleConversation("Leyla", 12, withQuestion("Wonderful, thank you!")),
 ];
 const offer = {
   reservation: "r",
@@ -67,36 +67,36 @@ const offer = {
   note: null,
   since: new Date(clock.now() - 84_000).toISOString(),
   deadline: new Date(clock.now() + 20_000).toISOString(),
-  heard: clock.now() - 10_000,
+  receivedAt: clock.now() - 10_000,
 };
-const nothing = () => {};
-const desk = { bulk: new Bulk(() => []), chosen: signal("story-Leyla"), choose: nothing };
+const noop = () => {};
+const desk = { bulk: new Bulk(() => []), chosen: signal("story-Leyla"), choose: noop };
 
 export const WhoWaits = () => (
   <ul style={{ width: "308px" }}>
     {list.map((one) => (
-      <Line key={one.session} one={one} desk={desk} brief={false} />
+      <ChatRow key={one.session} conversation={one} desk={desk} brief={false} />
     ))}
     {list.map((one) => (
-      <Line key={`${one.session}-brief`} one={one} desk={desk} brief />
+      <ChatRow key={`${one.session}-brief`} conversation={one} desk={desk} brief />
     ))}
   </ul>
 );
 export const Offers = () => (
   <ul class="offers" style={{ width: "308px" }}>
-    <Offer offer={offer} rings onAccept={nothing} onDecline={nothing} />
+    <Offer offer={offer} rings onAccept={noop} onDecline={noop} />
     <Offer
       offer={{ ...offer, mode: "consult", from: "ben", note: "May I refund this?" }}
       rings
-      onAccept={nothing}
-      onDecline={nothing}
+      onAccept={noop}
+      onDecline={noop}
     />
-    <Offer offer={{ ...offer, nick: "" }} rings={false} onAccept={nothing} onDecline={nothing} />
+    <Offer offer={{ ...offer, nick: "" }} rings={false} onAccept={noop} onDecline={noop} />
   </ul>
 );
 export const WhoItIs = () => (
   <div class="side" style={{ width: "320px" }}>
-    {list.slice(2).map((one) => [<Person key="person" one={one} />, <People key="people" one={one} />])}
+    {list.slice(2).map((one) => [<Person key="person" conversation={one} />, <Participants key="people" conversation={one} />])}
   </div>
 );
-export const Keys = () => <KeyList onClose={nothing} />;
+export const Keys = () => <KeyList onClose={noop} />;

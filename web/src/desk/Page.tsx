@@ -5,21 +5,21 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
 import { NewMessageButton, redactionCount } from "../channels/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
-import { asked } from "../staff/address.ts";
-import { isLarge } from "../staff/choices.ts";
+import { urlQuery } from "../staff/address.ts";
+import { isLargeCenter } from "../staff/choices.ts";
 import { Frame, me, SignIn } from "../staff/index.ts";
 import { browserStore } from "../staff/me.ts";
-import { beginAlarm } from "./alarm/index.ts";
-import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
+import { startAlerts } from "./alarm/index.ts";
+import { type Command, commands, type PageActions as PageActs, runShortcut } from "./commands/commands.ts";
 import { commandOf } from "./commands/keys.ts";
 import { Directory, ItemSheet, KeyList, NewMessage, Palette } from "./deferred.ts";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
-import { Lines } from "./list/Lines.tsx";
+import { ListPane } from "./list/ListPane.tsx";
 import { Status } from "./list/Status.tsx";
+import { ConversationPane } from "./sheet/ConversationPane.tsx";
 import { Empty, Unopened } from "./sheet/Empty.tsx";
-import { Sheet } from "./sheet/Sheet.tsx";
-import { Trouble } from "./sheet/Trouble.tsx";
-import { Side } from "./side/Side.tsx";
+import { ErrorToast } from "./sheet/ErrorToast.tsx";
+import { SidePanel } from "./side/SidePanel.tsx";
 import { isPaletteOpen } from "./state/board.ts";
 import { Desk } from "./state/desk.ts";
 import { view } from "./state/view.ts";
@@ -28,45 +28,45 @@ import "./desk.css";
 
 export function Page() {
   const agent = me.value?.agent;
-  const { value: only } = embeddedSession;
-  const desk = useMemo(() => (me.value ? new Desk(me.value, only) : null), [agent, only]);
+  const { value: embedded } = embeddedSession;
+  const desk = useMemo(() => (me.value ? new Desk(me.value, embedded) : null), [agent, embedded]);
   useEffect(() => {
     if (!desk) return;
     desk.start();
-    if (!only && browserStore.get("push")) void import("./preferences/push.ts").then(({ resumePush }) => resumePush());
+    if (!embedded && browserStore.get("push")) void import("./preferences/push.ts").then(({ resumePush }) => resumePush());
     // An embedded conversation leaves ringing to its host.
-    const endAlarm = only ? undefined : beginAlarm(desk);
+    const endAlarm = embedded ? undefined : startAlerts(desk);
     return () => {
       endAlarm?.();
       desk.stop();
     };
   }, [desk]);
   if (!desk) return <SignIn />;
-  return only ? <Embedded key={only} desk={desk} session={only} /> : <Work key={agent} desk={desk} />;
+  return embedded ? <Embedded key={embedded} desk={desk} session={embedded} /> : <Workspace key={agent} desk={desk} />;
 }
 
-function Work({ desk }: { desk: Desk }) {
+function Workspace({ desk }: { desk: Desk }) {
   const palette = useSignal<readonly Command[] | null>(null);
-  const isKeys = useSignal(false);
+  const showsKeys = useSignal(false);
   const contact = useSignal<ContactSummary | null>(null);
-  const isPerson = useSignal(false);
+  const showsPerson = useSignal(false);
 
-  const { value: one } = desk.current;
+  const { value: conversation } = desk.current;
   const { value: chosen } = desk.chosen;
   const isContacts = view.value === "contacts";
-  const isItem = useComputed(() => view.value === "all" && !!asked.value["item"]).value;
+  const isItem = useComputed(() => view.value === "all" && !!urlQuery.value["item"]).value;
   /** A phone shows either the list or the conversation. */
   const isList = !chosen && !isItem && !isContacts;
   const page = useMemo<PageActs>(
     () => ({
       showCommands: () => (palette.value = palette.value ? null : commands(desk, page)),
-      showKeys: () => (isKeys.value = true),
-      showPerson: (open) => (isPerson.value = open ?? !isPerson.value),
+      showKeys: () => (showsKeys.value = true),
+      showPerson: (open) => (showsPerson.value = open ?? !showsPerson.value),
     }),
     [desk],
   );
   // In a large center, the waiting chats arrive just after the palette has opened.
-  const hasWaiting = useComputed(() => isLarge.value && !!desk.board.value?.waiting.length).value;
+  const hasWaiting = useComputed(() => isLargeCenter.value && !!desk.board.value?.waiting.length).value;
   useSignalEffect(() => {
     isPaletteOpen.value = palette.value !== null;
   });
@@ -80,18 +80,18 @@ function Work({ desk }: { desk: Desk }) {
       const isText = target.matches("input, textarea, select, [contenteditable]");
       const command = key.defaultPrevented || key.isComposing ? null : commandOf(key);
       if (!command || (command.name === "keys" && isText)) return;
-      const isAbove = document.querySelector("dialog[open], :popover-open") !== null;
+      const hasOverlay = document.querySelector("dialog[open], :popover-open") !== null;
       const completes = command.name === "finish" && target.closest("form.conclude");
-      if (isAbove && command.name !== "commands" && !completes) return;
-      if (command.name === "write") isPerson.value = false;
-      if (press(command, desk, page)) key.preventDefault();
+      if (hasOverlay && command.name !== "commands" && !completes) return;
+      if (command.name === "write") showsPerson.value = false;
+      if (runShortcut(command, desk, page)) key.preventDefault();
     };
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
   }, [desk]);
   const row = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    isPerson.value = false;
+    showsPerson.value = false;
     // The keyboard continues from the row of the conversation that was closed.
     if (!chosen && document.activeElement === document.body) row.current?.focus();
     row.current = document.querySelector(`.line[data-session="${CSS.escape(chosen ?? "")}"]`);
@@ -114,29 +114,39 @@ function Work({ desk }: { desk: Desk }) {
       class={isContacts || isList ? "desk" : "desk full-width"}
     >
       <main class={isList ? "shows-list" : ""}>
-        <Lines desk={desk} onCommands={page.showCommands} />
+        <ListPane desk={desk} onCommands={page.showCommands} />
         {isItem ? (
           <ItemSheet />
         ) : isContacts ? (
           <Directory opened={contact} />
-        ) : one ? (
-          <div key={one.session} class="panel" data-phase={one.facts.value.phase} data-session={one.session}>
-            <Sheet desk={desk} one={one} onPerson={() => page.showPerson()} />
-            <Side desk={desk} one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
+        ) : conversation ? (
+          <div
+            key={conversation.session}
+            class="panel"
+            data-phase={conversation.facts.value.phase}
+            data-session={conversation.session}
+          >
+            <ConversationPane desk={desk} conversation={conversation} onPerson={() => page.showPerson()} />
+            <SidePanel
+              desk={desk}
+              conversation={conversation}
+              isOpen={showsPerson.value}
+              onClose={() => (showsPerson.value = false)}
+            />
           </div>
         ) : chosen ? (
           <Unopened desk={desk} session={chosen} />
         ) : (
           <Empty desk={desk} />
         )}
-        <Trouble desk={desk} />
+        <ErrorToast desk={desk} />
       </main>
       {palette.value && (
         <Palette
           all={palette.value}
-          customer={one?.name ?? ""}
+          customer={conversation?.name ?? ""}
           onContact={(found) => {
-            if (found.contact_id === one?.facts.value.link?.contact_id) page.showPerson(true);
+            if (found.contact_id === conversation?.facts.value.link?.contact_id) page.showPerson(true);
             else contact.value = found;
           }}
           onClose={() => (palette.value = null)}
@@ -145,7 +155,11 @@ function Work({ desk }: { desk: Desk }) {
       {contact.value && (
         <ContactDialog
           summary={contact.value}
-          conversation={one && desk.isActive(one.session) ? { session: one.session, name: one.name } : undefined}
+          conversation={
+            conversation && desk.isActive(conversation.session)
+              ? { session: conversation.session, name: conversation.name }
+              : undefined
+          }
           actions={
             <NewMessageButton
               recipient={{ name: contact.value.names[0] ?? "", identifiers: contact.value.identifiers }}
@@ -163,7 +177,7 @@ function Work({ desk }: { desk: Desk }) {
         />
       )}
       {desk.newMessage.value && <NewMessage desk={desk} recipient={desk.newMessage.value} />}
-      {isKeys.value && <KeyList onClose={() => (isKeys.value = false)} />}
+      {showsKeys.value && <KeyList onClose={() => (showsKeys.value = false)} />}
     </Frame>
   );
 }

@@ -1,14 +1,14 @@
 /** What the inbox needs on a phone: room above the keyboard, and taps on push notifications. */
 
-import { ask } from "../staff/address.ts";
+import { updateQuery } from "../staff/address.ts";
 import { isNarrow, toView } from "./state/view.ts";
 
 /** The CSS pixels below which a phone's keyboard is assumed to be open. */
-const SHORT = 520;
+const SHORT_VIEWPORT_PX = 520;
 
 /** Safari lays its keyboard over the page instead of resizing it, and scrolls the page's top out of view. */
 function fitAboveKeyboard({ height, scale }: VisualViewport): void {
-  const isShort = isNarrow() && height * scale < SHORT;
+  const isShort = isNarrow() && height * scale < SHORT_VIEWPORT_PX;
   document.body.classList.toggle("short", isShort);
   document.body.style.setProperty("--visible-height", isShort ? `${height * scale}px` : null);
   if (isShort && scale === 1) scrollTo(0, 0);
@@ -20,5 +20,7 @@ export function adaptToPhone(): void {
     fitAboveKeyboard(viewport);
     for (const change of ["resize", "scroll"]) viewport.addEventListener(change, () => fitAboveKeyboard(viewport));
   }
-  navigator.serviceWorker?.addEventListener("message", ({ data }) => ask({ ...toView("mine"), open: data.open }, { step: true }));
+  navigator.serviceWorker?.addEventListener("message", ({ data }) =>
+    updateQuery({ ...toView("mine"), open: data.open }, { step: true }),
+  );
 }

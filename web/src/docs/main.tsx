@@ -81,12 +81,12 @@ function Card({ name, operation, schemas }: { name: string; operation: Operation
       {body && <h3>Request body</h3>}
       {body && <Fields schema={body} schemas={schemas} />}
       <h3>Responses</h3>
-      {Object.entries(operation.responses ?? {}).map(([status, answer]) => {
-        const schema = answer.content?.["application/json"]?.schema;
+      {Object.entries(operation.responses ?? {}).map(([status, response]) => {
+        const schema = response.content?.["application/json"]?.schema;
         return (
           <div key={status}>
             <p>
-              <b>{status}</b> {answer.description}
+              <b>{status}</b> {response.description}
             </p>
             {schema && <Fields schema={schema} schemas={schemas} />}
           </div>

@@ -8,16 +8,16 @@
  */
 
 import { subjectHash } from "../../client/src/index.ts";
-import { address, ownScript, read, type Settings } from "./settings.ts";
+import { chatUrl, ownScript, readSettings, type Settings } from "./settings.ts";
 import { icon, paintButton, placeFrame } from "./style.ts";
 
 type Listener = (detail?: unknown) => void;
 type Message = Record<string, unknown>;
 
 /** The time of a reset that no frame has confirmed. A site usually leaves the page right after a sign-out. */
-const RESET = "holdfast.site.reset";
+const RESET_KEY = "holdfast.site.reset";
 /** The hash of the last customer that a frame has confirmed. */
-const CUSTOMER = "holdfast.site.customer";
+const CUSTOMER_KEY = "holdfast.site.customer";
 /** How often a tab without a running chat loads the hidden frame to look for unread replies. */
 const CHECK_EVERY_MS = 300_000;
 
@@ -33,11 +33,11 @@ function stored(area: "localStorage" | "sessionStorage", key: string, value?: st
 }
 
 /** Creates the button and the frame, and returns the API of `window.Holdfast`. */
-function widget(settings: Settings) {
+function createWidget(settings: Settings) {
   const host = document.createElement("div");
   const button = document.createElement("button");
-  const words = document.createElement("span");
-  let told: Message[] = [];
+  const labelSpan = document.createElement("span");
+  let sentMessages: Message[] = [];
   const listeners: [string, Listener][] = [];
   let frame: HTMLIFrameElement | undefined;
   let isReady = false;
@@ -68,12 +68,12 @@ function widget(settings: Settings) {
     if (isReady) frame?.contentWindow?.postMessage(message, settings.origin.origin);
   };
   /** Sends a call of the site to the frame, and keeps it for every later frame. */
-  const tell = (message: Message) => {
+  const send = (message: Message) => {
     message["at"] = Date.now();
-    told.push(message);
+    sentMessages.push(message);
     post(message);
   };
-  const pendingReset = () => Number(resetAt || stored("localStorage", RESET));
+  const pendingReset = () => Number(resetAt || stored("localStorage", RESET_KEY));
   const postReset = () => pendingReset() && post({ holdfast: "reset", at: pendingReset() });
   /** Only a frame can delete the previous customer's chat. It is invisible until it has done so. */
   const changeCustomer = () => {
@@ -92,13 +92,13 @@ function widget(settings: Settings) {
     paintButton(button, settings, !isOpen || !isReady);
     button.setAttribute("aria-expanded", `${isOpen}`);
     button.setAttribute("aria-label", label + (unread ? ` (${unread})` : ""));
-    words.textContent = `${settings.label}${unread ? ` (${unread})` : ""}`.trim();
+    labelSpan.textContent = `${settings.label}${unread ? ` (${unread})` : ""}`.trim();
   };
   const load = () => {
     const own = frame ?? document.createElement("iframe");
     own.name = "holdfast-loader";
     own.allow = "autoplay";
-    own.src = address(settings);
+    own.src = chatUrl(settings);
     frame = own;
     isReady = false;
     attach();
@@ -127,19 +127,19 @@ function widget(settings: Settings) {
     show();
   };
 
-  const heard: Record<string, (data: Message) => void> = {
+  const handlers: Record<string, (data: Message) => void> = {
     ready: () => {
       isReady = true;
       postReset();
-      told.forEach(post);
+      sentMessages.forEach(post);
       // The frame shows nothing that it has stored before this message.
       post({ holdfast: "shown", on: isOpen });
     },
     reset: () => {
-      resetAt = stored("localStorage", RESET, "");
+      resetAt = stored("localStorage", RESET_KEY, "");
     },
     customer: ({ hash }) => {
-      stored("localStorage", CUSTOMER, `${hash}`);
+      stored("localStorage", CUSTOMER_KEY, `${hash}`);
       if (frame) frame.style.opacity = "";
     },
     // Single-page apps navigate without an event that every browser sends, so the address is polled.
@@ -172,14 +172,14 @@ function widget(settings: Settings) {
   };
   addEventListener("message", ({ origin, source, data }) => {
     if (!frame || source !== frame.contentWindow || origin !== settings.origin.origin) return;
-    heard[data?.holdfast]?.(data);
+    handlers[data?.holdfast]?.(data);
     show();
   });
 
   // The shadow root isolates the button's styles from the site's.
   host.attachShadow({ mode: "open" }).append(button);
   button.type = "button";
-  button.append(icon(), words);
+  button.append(icon(), labelSpan);
   button.onclick = () => toggle(!isOpen);
   addEventListener("resize", show);
   addEventListener("DOMContentLoaded", attach);
@@ -193,26 +193,26 @@ function widget(settings: Settings) {
     close: () => toggle(false),
     /** Identifies the visitor by a signed `{token}`, or prefills the form with `{name, email, phone}`. */
     identify: (known: Message) => {
-      const last = stored("localStorage", CUSTOMER);
+      const last = stored("localStorage", CUSTOMER_KEY);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
       // The customer may have a chat on another device.
       if (known?.["token"] && isDue("identified") && !frame) {
         load();
         show();
       }
-      tell({ holdfast: "identify", known });
+      send({ holdfast: "identify", known });
     },
     /** Signs the customer out of the chat in every tab. The conversation stays open on the server. */
     reset: () => {
-      told = [];
+      sentMessages = [];
       remember("identified", false);
       resetAt = `${Date.now()}`;
-      stored("localStorage", RESET, resetAt);
+      stored("localStorage", RESET_KEY, resetAt);
       changeCustomer();
       postReset();
     },
     /** Sets userdata for agents, such as `{order: "4711"}`. */
-    set: (data: Message) => tell({ holdfast: "set", data }),
+    set: (data: Message) => send({ holdfast: "set", data }),
     /**
      * Calls back on `open`, `close`, `unread`, `started` and `ended`. Returns the function that unsubscribes.
      */
@@ -234,17 +234,17 @@ function widget(settings: Settings) {
   };
 }
 
-type Widget = ReturnType<typeof widget>;
+type Widget = ReturnType<typeof createWidget>;
 type Call = [name: Exclude<keyof Widget, "use">, ...given: never[]];
 const page = window as unknown as { Holdfast?: Widget | Call[] };
 const script = ownScript();
 const known = page.Holdfast;
-const early = Array.isArray(known) ? known : [];
+const queuedCalls = Array.isArray(known) ? known : [];
 
-if (script && known && !Array.isArray(known)) known.use(read(script));
+if (script && known && !Array.isArray(known)) known.use(readSettings(script));
 else if (script) {
-  const made = widget(read(script));
-  page.Holdfast = made;
+  const created = createWidget(readSettings(script));
+  page.Holdfast = created;
   // Runs the calls that the site queued before this script loaded: `(window.Holdfast ||= []).push(["open"])`.
-  for (const [name, ...given] of early) (made[name] as (...given: never[]) => unknown)(...given);
+  for (const [name, ...given] of queuedCalls) (created[name] as (...given: never[]) => unknown)(...given);
 }

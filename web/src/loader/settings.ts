@@ -29,20 +29,20 @@ const STYLES = (window as { holdfastButtonStyles?: Record<number, [accent: strin
 const fnv1a = (name: string): number =>
   [...name].reduce((hash, char) => Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);
 
-export function read(script: HTMLScriptElement): Settings {
+export function readSettings(script: HTMLScriptElement): Settings {
   const origin = new URL(script.src);
-  const ask = (name: string) => script.dataset[name] ?? origin.searchParams.get(name) ?? "";
-  const service = ask("service") || "support";
+  const option = (name: string) => script.dataset[name] ?? origin.searchParams.get(name) ?? "";
+  const service = option("service") || "support";
   const [accent = "", side = ""] = STYLES?.[fnv1a(service)] ?? [];
   return {
     origin,
     service,
-    label: ask("label"),
-    title: ask("title"),
-    language: ask("language"),
-    accent: ask("accent") || accent,
-    theme: ask("theme"),
-    side: ask("side") || side,
+    label: option("label"),
+    title: option("title"),
+    language: option("language"),
+    accent: option("accent") || accent,
+    theme: option("theme"),
+    side: option("side") || side,
   };
 }
 
@@ -56,7 +56,7 @@ export function ownScript(): HTMLScriptElement | null {
 }
 
 /** The address of the customer's page for these settings. */
-export function address({ origin, ...settings }: Settings): string {
+export function chatUrl({ origin, ...settings }: Settings): string {
   const page = new URL("chat", origin);
   page.search = "";
   for (const name of ["service", "title", "language", "accent", "theme"] as const) {

@@ -10,7 +10,7 @@ type Rules = Partial<Record<keyof CSSStyleDeclaration, string>>;
 export const style = (node: HTMLElement, rules: Rules): void => void Object.assign(node.style, rules);
 
 /** Above anything on the host page. */
-const TOP = "2147483000";
+const Z_INDEX = "2147483000";
 const ICON =
   "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z";
 
@@ -38,7 +38,7 @@ export function paintButton(button: HTMLElement, settings: Settings, isShown: bo
   style(button, {
     position: "fixed",
     bottom: "24px",
-    zIndex: TOP,
+    zIndex: Z_INDEX,
     display: isShown ? "flex" : "none",
     alignItems: "center",
     gap: "10px",
@@ -57,21 +57,21 @@ export function paintButton(button: HTMLElement, settings: Settings, isShown: bo
 
 /** Full screen on phones; otherwise a card in the corner, or a message preview above the button. */
 export function placeFrame(frame: HTMLElement, state: "open" | "peek" | "closed", settings: Settings): void {
-  const isWhole = state === "open" && isPhone();
+  const isFullScreen = state === "open" && isPhone();
   const [width, height] = state === "peek" ? ["332px", "132px"] : ["400px", "min(720px, calc(100% - 48px))"];
   style(frame, {
     position: "fixed",
-    inset: isWhole ? "0" : "auto",
-    bottom: isWhole ? "0" : state === "peek" ? "92px" : "24px",
-    zIndex: TOP,
+    inset: isFullScreen ? "0" : "auto",
+    bottom: isFullScreen ? "0" : state === "peek" ? "92px" : "24px",
+    zIndex: Z_INDEX,
     display: state === "closed" ? "none" : "block",
-    width: isWhole ? "100%" : width,
-    maxWidth: isWhole ? "" : "calc(100vw - 48px)",
-    height: isWhole ? "100%" : height,
+    width: isFullScreen ? "100%" : width,
+    maxWidth: isFullScreen ? "" : "calc(100vw - 48px)",
+    height: isFullScreen ? "100%" : height,
     border: "0",
-    borderRadius: isWhole || state === "peek" ? "0" : "20px",
-    boxShadow: isWhole || state === "peek" ? "none" : "0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)",
+    borderRadius: isFullScreen || state === "peek" ? "0" : "20px",
+    boxShadow: isFullScreen || state === "peek" ? "none" : "0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)",
     colorScheme: settings.theme || "light dark",
-    ...(isWhole ? {} : side(settings)),
+    ...(isFullScreen ? {} : side(settings)),
   });
 }

@@ -4,14 +4,14 @@ import type { ComponentChildren } from "preact";
 import { deferred } from "../staff/parts/deferred.tsx";
 import { Backlog, Breakdown, HeatMap, Trend, Volume } from "./charts/deferred.ts";
 import { t } from "./i18n.ts";
-import type { Loaded } from "./load.ts";
+import type { LoadedReport } from "./load.ts";
 import { formatBounds, formatInstant } from "./logic/format.ts";
 import { lacksFigures } from "./logic/overview.ts";
 import { isProvisional } from "./logic/ranges.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import { GroupTable } from "./parts/GroupTable.tsx";
 import { Tiles } from "./parts/Tiles.tsx";
-import { INBOX } from "./tabs.ts";
+import { INBOX_TABLE } from "./tabs.ts";
 import type { View } from "./view.ts";
 
 const Unanswered = deferred(async () => (await import("./parts/Unanswered.tsx")).Unanswered);
@@ -20,7 +20,7 @@ const Comments = deferred(async () => (await import("./parts/Comments.tsx")).Com
 /** Statistics normally lag by seconds, or by a few minutes at a very large site. */
 const DELAYED_MS = 15 * 60_000;
 
-const hasInboxWork = ({ total }: Loaded): boolean => INBOX.columns.some((metric) => total.metrics[metric]);
+const hasInboxWork = ({ total }: LoadedReport): boolean => INBOX_TABLE.columns.some((metric) => total.metrics[metric]);
 
 export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
   const { data, tab } = view;
@@ -29,7 +29,7 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
     <div class="report-body" aria-busy={isBusy}>
       <Period data={data} />
       {isEmpty ? (
-        <State title={t("empty.title")} text={t(data.selection.tab === "bots" ? "empty.bots" : "empty.text")} />
+        <Placeholder title={t("empty.title")} text={t(data.selection.tab === "bots" ? "empty.bots" : "empty.text")} />
       ) : (
         <Figures key={data.selection.tab} view={view} />
       )}
@@ -63,7 +63,7 @@ function Figures({ view }: { view: View }) {
       ))}
       {selection.tab === "overview" && !!backlog?.total.waiting && <Backlog view={view} backlog={backlog} />}
       {tables
-        .filter((layout) => layout !== INBOX || hasInboxWork(view.data))
+        .filter((layout) => layout !== INBOX_TABLE || hasInboxWork(view.data))
         .map((layout) => (
           <GroupTable key={layout.title} view={view} layout={layout} half={sharesRow} />
         ))}
@@ -84,7 +84,7 @@ function Figures({ view }: { view: View }) {
   );
 }
 
-function Period({ data: { selection, previous, series, backlog, now } }: { data: Loaded }) {
+function Period({ data: { selection, previous, series, backlog, now } }: { data: LoadedReport }) {
   const { range, zone } = selection;
   const period = formatBounds(range, zone);
   const asOf = series.as_of ? Date.parse(series.as_of) : null;
@@ -108,7 +108,7 @@ function Period({ data: { selection, previous, series, backlog, now } }: { data:
 }
 
 /** Takes the place of a report that cannot be shown, and says what to do. */
-export function State({ title, text, children }: { title: string; text: string; children?: ComponentChildren }) {
+export function Placeholder({ title, text, children }: { title: string; text: string; children?: ComponentChildren }) {
   return (
     <div class="report-state" role="status">
       <h2>{title}</h2>

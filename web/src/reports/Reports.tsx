@@ -5,17 +5,17 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { MetricCatalog, ProblemDetails } from "../api/index.ts";
 import { quoteNames } from "../i18n/names.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
-import { ask, asked } from "../staff/address.ts";
-import { learnChoices } from "../staff/choices.ts";
+import { updateQuery, urlQuery } from "../staff/address.ts";
+import { loadChoices } from "../staff/choices.ts";
 import { callStaff, Frame, isSupervisor, type Me, me, SignIn, StaffSocket } from "../staff/index.ts";
 import { useAction, useResource } from "../staff/requests.ts";
 import { clock, Problem, Store } from "../transport/index.ts";
-import { Body, State } from "./Body.tsx";
+import { Body, Placeholder } from "./Body.tsx";
 import { t } from "./i18n.ts";
-import { type Loaded, load } from "./load.ts";
+import { type LoadedReport, loadReport } from "./load.ts";
 import { dayCount } from "./logic/calendar.ts";
 import { MAX_DAYS } from "./logic/ranges.ts";
-import { queryString, type Selection, select } from "./logic/selection.ts";
+import { parseSelection, queryString, type Selection } from "./logic/selection.ts";
 import { Downloads } from "./parts/Downloads.tsx";
 import { Filters } from "./parts/Filters.tsx";
 import { tabsFor } from "./tabs.ts";
@@ -30,18 +30,18 @@ const BACKFILL_REFRESH_MS = 10_000;
 const MAX_REFRESHED_DAYS = 31;
 
 export function Reports() {
-  const who = me.value;
-  return who ? <Page key={who.agent} who={who} /> : <SignIn />;
+  const user = me.value;
+  return user ? <Page key={user.agent} user={user} /> : <SignIn />;
 }
 
-function Page({ who }: { who: Me }) {
+function Page({ user }: { user: Me }) {
   // The socket renews the sign-in and feeds the status bar.
   const socket = useMemo(
     () =>
-      new StaffSocket(who, {
+      new StaffSocket(user, {
         store: new Store("sessionStorage", "holdfast.reports."),
         onFrame: () => {},
-        onConnect: () => void learnChoices(),
+        onConnect: () => void loadChoices(),
       }),
     [],
   );
@@ -50,7 +50,7 @@ function Page({ who }: { who: Me }) {
     return () => socket.stop();
   }, []);
   const isRetrying = useSignal(false);
-  const catalog = useResource(() => noting(isRetrying, callStaff("GET /v1/statistics/metrics", {})), "");
+  const catalog = useResource(() => trackRetrying(isRetrying, callStaff("GET /v1/statistics/metrics", {})), "");
   return (
     <Frame page="reports" socket={socket}>
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link is a click too. */}
@@ -73,12 +73,12 @@ function followOwnLink(click: MouseEvent): void {
   const href = (click.target as Element).closest("a")?.getAttribute("href");
   if (!href?.startsWith("?") || click.ctrlKey || click.metaKey || click.shiftKey) return;
   click.preventDefault();
-  const cleared = Object.keys(asked.value).map((name) => [name, ""]);
-  ask(Object.fromEntries([...cleared, ...new URLSearchParams(href)]), { step: true });
+  const cleared = Object.keys(urlQuery.value).map((name) => [name, ""]);
+  updateQuery(Object.fromEntries([...cleared, ...new URLSearchParams(href)]), { step: true });
 }
 
 /** Records whether a read failed temporarily. `useResource` retries it, but does not show that. */
-async function noting<T>(isRetrying: Signal<boolean>, read: Promise<T>): Promise<T> {
+async function trackRetrying<T>(isRetrying: Signal<boolean>, read: Promise<T>): Promise<T> {
   try {
     const result = await read;
     isRetrying.value = false;
@@ -92,10 +92,10 @@ async function noting<T>(isRetrying: Signal<boolean>, read: Promise<T>): Promise
 function useReport(selection: Selection) {
   const isRetrying = useSignal(false);
   const [revision, setRevision] = useState(0);
-  const read = async () => (selection.error ? null : noting(isRetrying, load(selection, clock.now())));
+  const read = async () => (selection.error ? null : trackRetrying(isRetrying, loadReport(selection, clock.now())));
   const { data, problem } = useResource(read, JSON.stringify(selection), revision);
   // The last report stays until the next one arrives, so that the page does not jump and controls keep the focus.
-  const shown = useRef<Loaded | null>(null);
+  const shown = useRef<LoadedReport | null>(null);
   if (data.value || problem.value) shown.current = data.value;
   useEffect(() => {
     const { series, now = 0 } = data.value ?? {};
@@ -110,11 +110,12 @@ function useReport(selection: Selection) {
 }
 
 function Report({ catalog }: { catalog: MetricCatalog }) {
-  const selection = select(asked.value, { zone: catalog.zone, now: clock.now(), isSupervisor: isSupervisor.value });
+  const selection = parseSelection(urlQuery.value, { zone: catalog.zone, now: clock.now(), isSupervisor: isSupervisor.value });
   const { loaded, isBusy, problem, isRetrying } = useReport(selection);
   const download = useAction(explain);
   const content = () => {
-    if (selection.error) return <State title={t("error.title")} text={t(`error.${selection.error}`, { count: MAX_DAYS })} />;
+    if (selection.error)
+      return <Placeholder title={t("error.title")} text={t(`error.${selection.error}`, { count: MAX_DAYS })} />;
     if (problem) return <Failure problem={problem} />;
     if (!loaded) return <Waiting isRetrying={isRetrying} />;
     return <Body view={new View(loaded, catalog)} isBusy={isBusy} />;
@@ -131,7 +132,7 @@ function Report({ catalog }: { catalog: MetricCatalog }) {
           {tabsFor(isSupervisor.value).map((tab) => (
             <a
               key={tab}
-              href={`?${queryString({ ...asked.value, tab })}`}
+              href={`?${queryString({ ...urlQuery.value, tab })}`}
               aria-current={tab === selection.tab ? "page" : undefined}
             >
               {t(tab === "agents" && !isSupervisor.value ? "tab.own" : `tab.${tab}`)}
@@ -171,8 +172,8 @@ function explain(problem: ProblemDetails): string {
 
 function Failure({ problem }: { problem: Problem }) {
   return (
-    <State title={t("error.title")} text={explain(problem.details)}>
+    <Placeholder title={t("error.title")} text={explain(problem.details)}>
       {location.search && <a href="?">{t("error.reset")}</a>}
-    </State>
+    </Placeholder>
   );
 }

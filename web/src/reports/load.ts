@@ -4,16 +4,16 @@ import type { Backlog, Report } from "../api/index.ts";
 import { callStaff } from "../staff/index.ts";
 import { Problem } from "../transport/index.ts";
 import type { Metric } from "./i18n.ts";
-import { hasRemainder, toRequest, withBacklog, withoutUncounted } from "./logic/overview.ts";
+import { hasRemainder, metricsToRequest, withBacklog, withoutUncounted } from "./logic/overview.ts";
 import { type Bounds, previousPeriod } from "./logic/ranges.ts";
 import { baseQuery, type Selection } from "./logic/selection.ts";
-import { withoutEmptyWaits, withWitness } from "./logic/waits.ts";
+import { withoutEmptyWaits, withWaitIndicator } from "./logic/waits.ts";
 import { TABS } from "./tabs.ts";
 
 /** A report may wait five seconds for its turn, and a long one takes several more. */
 const TIMEOUT_MS = 60_000;
 
-export interface Loaded {
+export interface LoadedReport {
   selection: Selection;
   now: number;
   previous: Bounds | null;
@@ -43,12 +43,16 @@ async function loadBacklog({ filters, group }: Selection): Promise<Backlog | nul
   }
 }
 
-export async function load(selection: Selection, now: number): Promise<Loaded> {
+export async function loadReport(selection: Selection, now: number): Promise<LoadedReport> {
   const { range, zone, step, group } = selection;
   const { tiles, activity, volume, trends, tables, breakdowns, heatMap, tilesFromTable } = TABS[selection.tab];
   const previous = previousPeriod(range, now, zone);
   const report = async (metrics: Metric[], more: Partial<Bounds & Record<"of" | "step", string>>) => {
-    const query = { ...baseQuery(selection), ...more, metrics: [...new Set(toRequest(withWitness(metrics)))].join() };
+    const query = {
+      ...baseQuery(selection),
+      ...more,
+      metrics: [...new Set(metricsToRequest(withWaitIndicator(metrics)))].join(),
+    };
     const figures = await callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS });
     return withoutUncounted(withoutEmptyWaits(figures), "from" in more);
   };

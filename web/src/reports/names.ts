@@ -12,9 +12,9 @@ function builtIn(label: string): string {
 }
 
 /** The labels that the server adds to configured dispositions and not-ready reasons. */
-const ADDED = ["none", "other", "no_answer", "external_work"];
+const BUILT_IN_PARTS = ["none", "other", "no_answer", "external_work"];
 
-export const partName = (part: string): string => (ADDED.includes(part) ? builtIn(part) : displayTitle(part));
+export const partName = (part: string): string => (BUILT_IN_PARTS.includes(part) ? builtIn(part) : displayTitle(part));
 
 export const resultName = (result: string): string =>
   isKey(`name.result.${result}`) ? builtIn(`result.${result}`) : partName(result);

@@ -34,35 +34,35 @@ export interface Tab {
   breakdowns: BreakdownName[];
 }
 
-const COMMON: Dimension[] = ["unit", "service", "queue", "channel"];
+const COMMON_FILTERS: Dimension[] = ["unit", "service", "queue", "channel"];
 
 /** The figures that all channels have. */
-const MAIN: Metric[] = ["received", "resolved", "first_reply_time", "replies_in_time", "backlog", "csat"];
+const MAIN_TILES: Metric[] = ["received", "resolved", "first_reply_time", "replies_in_time", "backlog", "csat"];
 const MAIN_COLUMNS: Metric[] = ["received", "resolved", "first_reply_time", "replies_in_time", "backlog", "oldest_wait", "csat"];
 const MAIN_TRENDS: Metric[] = ["first_reply_time", "replies_in_time", "csat", "received", "resolved"];
 const MAIN_VOLUME: Tab["volume"] = { title: "chart.received", bars: ["received"], line: "resolved" };
-const CHANNELS: TableLayout = { title: "table.channels", columns: MAIN_COLUMNS, bars: true };
+const CHANNELS_TABLE: TableLayout = { title: "table.channels", columns: MAIN_COLUMNS, bars: true };
 
 /** It is shown only if the period has such work. */
-export const INBOX: TableLayout = {
+export const INBOX_TABLE: TableLayout = {
   title: "table.inbox",
   columns: ["inbox_replies", "replies_in_time", "inbox_late", "inbox_reply_time"],
 };
 
 const tabs = {
   overview: {
-    filters: COMMON,
+    filters: COMMON_FILTERS,
     groups: ["channel"],
     activity: ["started", "closed", "received", "offered", "inbox_replies", "inbox_late", "backlog"],
-    tiles: MAIN,
+    tiles: MAIN_TILES,
     volume: MAIN_VOLUME,
     trends: MAIN_TRENDS,
     heatMap: ["received", "first_reply_time"],
-    tables: [CHANNELS],
+    tables: [CHANNELS_TABLE],
     breakdowns: ["action_outcomes"],
   },
   queues: {
-    filters: COMMON,
+    filters: COMMON_FILTERS,
     groups: ["queue", "service", "unit"],
     activity: [
       "received",
@@ -75,7 +75,7 @@ const tabs = {
       "inbox_replies",
       "inbox_late",
     ],
-    tiles: [...MAIN, "offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
+    tiles: [...MAIN_TILES, "offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
     volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], line: "received", more: ["offered"] },
     trends: [
       "service_level",
@@ -111,15 +111,15 @@ const tabs = {
           "missed_deadlines",
         ],
       },
-      INBOX,
+      INBOX_TABLE,
     ],
     breakdowns: ["wait_histogram"],
   },
   agents: {
-    filters: [...COMMON, "agent"],
+    filters: [...COMMON_FILTERS, "agent"],
     groups: ["agent"],
     activity: ["received", "handled", "signed_in_time", "inbox_replies", "inbox_late", "backlog"],
-    tiles: MAIN,
+    tiles: MAIN_TILES,
     volume: { title: "chart.time", bars: ["busy_time", "available_time", "not_ready_time"] },
     trends: ["resolved", "first_reply_time", "handled", "aht", "wrap_up_time", "response_time", "acceptance_rate", "occupancy"],
     tables: [
@@ -150,7 +150,7 @@ const tabs = {
           "capacity_utilization",
         ],
       },
-      INBOX,
+      INBOX_TABLE,
     ],
     breakdowns: ["not_ready_reasons", "dispositions"],
   },
@@ -179,14 +179,14 @@ const tabs = {
     breakdowns: ["bot_results", "survey_scores", "bot_lookups"],
   },
   channels: {
-    filters: COMMON,
+    filters: COMMON_FILTERS,
     groups: ["channel"],
     activity: ["started", "closed", "offered", "customer_messages", "inbox_replies", "inbox_late", "backlog"],
-    tiles: MAIN,
+    tiles: MAIN_TILES,
     volume: MAIN_VOLUME,
     trends: [...MAIN_TRENDS, "first_response_time", "response_time", "resolution_time", "service_level"],
     tables: [
-      CHANNELS,
+      CHANNELS_TABLE,
       {
         title: "table.traffic",
         columns: [
@@ -199,12 +199,12 @@ const tabs = {
           "resolution_time",
         ],
       },
-      INBOX,
+      INBOX_TABLE,
     ],
     breakdowns: [],
   },
   satisfaction: {
-    filters: [...COMMON, "agent", "tag"],
+    filters: [...COMMON_FILTERS, "agent", "tag"],
     groups: ["queue", "agent", "channel", "service"],
     activity: ["closed"],
     tiles: ["csat", "mean_score", "survey_answers", "survey_satisfied", "survey_response_rate", "closed"],
@@ -219,7 +219,7 @@ const tabs = {
     breakdowns: ["survey_scores", "dispositions"],
   },
   tags: {
-    filters: [...COMMON, "tag", "missed_deadline"],
+    filters: [...COMMON_FILTERS, "tag", "missed_deadline"],
     groups: ["tag", "missed_deadline"],
     activity: ["started", "closed"],
     tiles: ["received", "closed", "response_time", "aht", "resolution_time", "csat"],

@@ -4,9 +4,9 @@ import type { MetricCatalog, MetricInfo, ReportFigures } from "../api/index.ts";
 import { inboxAddress, waitAge } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
-import type { Loaded } from "./load.ts";
+import type { LoadedReport } from "./load.ts";
 import { formatValue, type Kind } from "./logic/format.ts";
-import { isCurrent } from "./logic/overview.ts";
+import { isBacklogMetric } from "./logic/overview.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import type { Cell, Column } from "./logic/table.ts";
 import { TABS, type Tab } from "./tabs.ts";
@@ -14,13 +14,13 @@ import { TABS, type Tab } from "./tabs.ts";
 const KINDS: Record<MetricInfo["unit"], Kind> = { count: "count", milliseconds: "duration", ratio: "ratio", number: "decimal" };
 
 /** These rates open the conversations that they count, rather than all that they are divided by. */
-const OPENS: Partial<Record<Metric, string>> = { abandon_rate: "abandoned", transfer_rate: "transfers" };
+const DRILL_DOWN_METRICS: Partial<Record<Metric, string>> = { abandon_rate: "abandoned", transfer_rate: "transfers" };
 
 /** Narrows the report's query to one figure. */
 type Scope = Record<string, string | undefined>;
 
 export class View {
-  readonly data: Loaded;
+  readonly data: LoadedReport;
   readonly tab: Tab;
   /** The service level target, as a fraction, if all queues of the report have the same one. */
   readonly target: number | null;
@@ -28,7 +28,7 @@ export class View {
   readonly totalScope: Scope;
   private readonly metrics: Map<string, MetricInfo>;
 
-  constructor(data: Loaded, catalog: MetricCatalog) {
+  constructor(data: LoadedReport, catalog: MetricCatalog) {
     this.data = data;
     this.tab = TABS[data.selection.tab];
     this.metrics = new Map([...catalog.metrics, ...catalog.breakdowns].map((info) => [info.name, info]));
@@ -42,12 +42,12 @@ export class View {
   }
 
   kind(metric: Metric): Kind {
-    if (isCurrent(metric)) return metric === "backlog" ? "count" : "duration";
+    if (isBacklogMetric(metric)) return metric === "backlog" ? "count" : "duration";
     return KINDS[this.metrics.get(metric)?.unit ?? "number"];
   }
 
   column(metric: Metric): Column {
-    const definition = isCurrent(metric)
+    const definition = isBacklogMetric(metric)
       ? t(`defined.${metric}`)
       : translatedDefinition(metric) || this.metrics.get(metric)?.definition;
     return { key: metric, title: t(`metric.${metric}`), definition };
@@ -56,13 +56,13 @@ export class View {
   cell(metric: Metric, figures: ReportFigures | undefined, scope: Scope, target = this.target): Cell {
     const value = figures?.metrics[metric] ?? null;
     if (metric === "oldest_wait" && value !== null) return { value, text: waitAge(value / 1000) };
-    return { ...this.linked(metric, value, scope), heat: metric === "service_level" ? heatOf(value, target) : "" };
+    return { ...this.linkedCell(metric, value, scope), heat: metric === "service_level" ? heatOf(value, target) : "" };
   }
 
   /** A value with a link to its conversations in the inbox, if it has any. */
-  linked(metric: Metric, value: number | null, scope: Scope): Cell {
+  linkedCell(metric: Metric, value: number | null, scope: Scope): Cell {
     const kind = this.kind(metric);
-    const opens = OPENS[metric];
+    const opens = DRILL_DOWN_METRICS[metric];
     const hasConversations = value !== null && (value > 0 || (kind !== "count" && !opens));
     const label = t(`metric.${metric}`);
     const query = { metric: opens ?? metric, label, ...baseQuery(this.data.selection), ...scope };
@@ -75,8 +75,8 @@ export class View {
   }
 
   /** One part of a breakdown of the total. */
-  part(breakdown: Metric, part: string, name: string): Cell {
+  partCell(breakdown: Metric, part: string, name: string): Cell {
     const label = `${t(`metric.${breakdown}`)}: ${name}`;
-    return this.linked(breakdown, this.data.total.breakdowns[breakdown]?.[part] ?? 0, { ...this.totalScope, part, label });
+    return this.linkedCell(breakdown, this.data.total.breakdowns[breakdown]?.[part] ?? 0, { ...this.totalScope, part, label });
   }
 }

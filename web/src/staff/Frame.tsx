@@ -9,7 +9,7 @@ import { ChartIcon, GaugeIcon, type Icon, LogoIcon, PersonIcon, SlashIcon, Slide
 import { AccountMenu } from "./account/Menu.tsx";
 import { isAdmin, isSupervisor, me } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
-import { asOf, isCurrent, keepTime } from "./time.ts";
+import { asOf, isCurrent, startClock } from "./time.ts";
 
 import "./frame.css";
 
@@ -36,12 +36,12 @@ export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${
 /** The URL of an inbox view. `query` holds the view's filters and the open conversation. */
 export const inboxAddress = (query: Record<string, string>): string => `${pageAddress("")}?${new URLSearchParams(query)}`;
 
-const DESK = "holdfast-desk";
-const BESIDE = "holdfast-beside";
+const DESK_WINDOW = "holdfast-desk";
+const SECOND_WINDOW = "holdfast-beside";
 
 function isBesideDesk(): boolean {
   try {
-    return window.opener?.name === DESK;
+    return window.opener?.name === DESK_WINDOW;
   } catch {
     // Reading `opener.name` throws if another site opened this tab.
     return false;
@@ -53,14 +53,14 @@ function isBesideDesk(): boolean {
  * its links open a second tab. Links in the second tab lead back to the desk's tab. A link to the desk
  * changes only the fragment of the desk's URL, so the desk does not reload.
  */
-export function way(from: StaffPage, to: StaffPage, isServing = true) {
-  if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };
+export function pageLink(from: StaffPage, to: StaffPage, isServing = true) {
+  if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? SECOND_WINDOW : undefined };
   if (isOnDesk(from)) return { href: `#${to}`, target: undefined };
   const onClick = ({ currentTarget }: { currentTarget: HTMLAnchorElement }) => {
     // Copy the query of the desk's tab, because a different query would reload the desk.
     if (isBesideDesk()) currentTarget.search = window.opener.location.search;
   };
-  return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK : undefined, onClick };
+  return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK_WINDOW : undefined, onClick };
 }
 
 interface FrameProps {
@@ -78,16 +78,16 @@ interface FrameProps {
 }
 
 export function Frame({ page, socket, status, onKeys, isServing = false, class: more, children }: FrameProps) {
-  useEffect(() => keepTime(() => socket.lastReceivedAt), [socket]);
+  useEffect(() => startClock(() => socket.lastReceivedAt), [socket]);
   useEffect(() => {
-    if (isOnDesk(page)) window.name = DESK;
+    if (isOnDesk(page)) window.name = DESK_WINDOW;
   }, [page]);
   return (
     <div class={`staff ${more ?? ""}`}>
       <nav class="rail" aria-label={tStaff("page.all")}>
         <LogoIcon class="mark" />
         {PAGES.filter(({ isShown }) => isShown?.() ?? true).map(({ page: one, icon: IconComponent, word }) => (
-          <a key={one} {...way(page, one, isServing)} aria-current={one === page ? "page" : undefined}>
+          <a key={one} {...pageLink(page, one, isServing)} aria-current={one === page ? "page" : undefined}>
             <IconComponent size="large" />
             <span>{tStaff(word)}</span>
           </a>

@@ -9,19 +9,20 @@ import { Problem, withRetry } from "../transport/index.ts";
 import { Button, Field, LogoIcon } from "../ui/index.tsx";
 import { AccountStep } from "./account/deferred.ts";
 import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
-import { begin, type Failure, fetchMethods, finish, takeFailure } from "./sso/flow.ts";
+import { beginSso, type Failure, fetchMethods, finishSso, takeFailure } from "./sso/flow.ts";
 import { tSso } from "./sso/i18n.ts";
-import { isReturning, signInStep } from "./steps.ts";
+import { isSsoCallback, signInStep } from "./steps.ts";
 
 import "./frame.css";
 import "./sso/sso.css";
 
-interface Trouble {
+interface SignInError {
   text: string;
   detail?: string | undefined;
 }
 
-const describe = (failure: Failure | null): Trouble | null => failure && { text: tSso(failure.reason), detail: failure.detail };
+const describe = (failure: Failure | null): SignInError | null =>
+  failure && { text: tSso(failure.reason), detail: failure.detail };
 
 export function SignIn() {
   const step = signInStep.value;
@@ -37,19 +38,19 @@ export function SignIn() {
 }
 
 function Step() {
-  const { value: isFinishing } = useSignal(isReturning());
+  const { value: isFinishing } = useSignal(isSsoCallback());
   useEffect(() => {
-    if (isFinishing) void finish();
+    if (isFinishing) void finishSso();
   }, [isFinishing]);
-  return isFinishing ? <p role="status">{tSso("finishing")}</p> : <Choice />;
+  return isFinishing ? <p role="status">{tSso("finishing")}</p> : <MethodChoice />;
 }
 
-function Choice() {
+function MethodChoice() {
   // The last known methods are shown at once, so that the page does not jump when the response arrives.
   const methods = useSignal(browserStore.get<Ways>("methods"));
-  const trouble = useSignal<Trouble | null>(null);
+  const error = useSignal<SignInError | null>(null);
   useEffect(() => {
-    trouble.value = describe(takeFailure());
+    error.value = describe(takeFailure());
     withRetry(fetchMethods).then(
       (current) => {
         browserStore.set("methods", current);
@@ -58,26 +59,25 @@ function Choice() {
       // A node that cannot list providers has only passwords.
       () => (methods.value = null),
     );
-  }, [methods, trouble]);
+  }, [methods, error]);
   const providers = methods.value?.providers ?? [];
-  const why = signedOutBy.value;
-  const ended = why && (why === SIGN_OUT_UNCONFIRMED ? tSso("unconfirmed") : staffErrorText({ code: why }));
+  const signOutCode = signedOutBy.value;
+  const ended =
+    signOutCode && (signOutCode === SIGN_OUT_UNCONFIRMED ? tSso("unconfirmed") : staffErrorText({ code: signOutCode }));
   const forgot = async () => {
     const current = await fetchMethods().catch(() => methods.peek());
     signInStep.value = { kind: "forgot", byEmail: !!current?.password_reset };
   };
-  const form = (
-    <PasswordForm onForgot={forgot} isMain={providers.length === 0} onTrouble={(text) => (trouble.value = { text })} />
-  );
+  const form = <PasswordForm onForgot={forgot} isMain={providers.length === 0} onError={(text) => (error.value = { text })} />;
   const isForAdmins = methods.value?.passwords === "admins";
   return (
     <>
       <p class="trouble" role="alert">
-        {trouble.value?.text ?? ended}
-        {trouble.value?.detail && <small dir="auto">{trouble.value.detail}</small>}
+        {error.value?.text ?? ended}
+        {error.value?.detail && <small dir="auto">{error.value.detail}</small>}
       </p>
       {providers.map(({ provider, title }, at) => (
-        <Button key={provider} primary={at === 0} onClick={async () => (trouble.value = describe(await begin(provider)))}>
+        <Button key={provider} primary={at === 0} onClick={async () => (error.value = describe(await beginSso(provider)))}>
           {tSso("continue", { title })}
         </Button>
       ))}
@@ -97,10 +97,10 @@ function Choice() {
 interface PasswordFormProps {
   isMain: boolean;
   onForgot: () => void;
-  onTrouble: (text: string) => void;
+  onError: (text: string) => void;
 }
 
-function PasswordForm({ isMain, onForgot, onTrouble }: PasswordFormProps) {
+function PasswordForm({ isMain, onForgot, onError }: PasswordFormProps) {
   const isBusy = useSignal(false);
   const submit = async (form: HTMLFormElement) => {
     const fields = new FormData(form);
@@ -109,8 +109,8 @@ function PasswordForm({ isMain, onForgot, onTrouble }: PasswordFormProps) {
     try {
       await signIn(text("agent").trim(), text("password"));
     } catch (problem) {
-      const isSilent = !(problem instanceof Problem) || problem.status === 0;
-      onTrouble(isSilent ? tStaff("signIn.silent") : staffErrorText(problem.details));
+      const isUnreachable = !(problem instanceof Problem) || problem.status === 0;
+      onError(isUnreachable ? tStaff("signIn.silent") : staffErrorText(problem.details));
       isBusy.value = false;
     }
   };

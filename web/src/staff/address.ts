@@ -2,36 +2,36 @@
 
 import { signal } from "@preact/signals";
 
-export type Asked = Readonly<Record<string, string>>;
+export type UrlQuery = Readonly<Record<string, string>>;
 
-function read(): Asked {
+function read(): UrlQuery {
   const filled = [...new URLSearchParams(location.search)].filter(([, value]) => value !== "");
   return Object.fromEntries(filled);
 }
 
 /** The query's non-empty parameters. */
-export const asked = signal<Asked>(read());
-addEventListener("popstate", () => (asked.value = read()));
+export const urlQuery = signal<UrlQuery>(read());
+addEventListener("popstate", () => (urlQuery.value = read()));
 
 /**
  * Changes the given query parameters. An empty value removes the parameter. With `step`, adds a history
  * entry, so that the Back button undoes the change.
  */
-export function ask(changes: Asked, { step = false } = {}): void {
-  const next = Object.entries({ ...asked.peek(), ...changes }).filter(([, value]) => value !== "");
+export function updateQuery(changes: UrlQuery, { step = false } = {}): void {
+  const next = Object.entries({ ...urlQuery.peek(), ...changes }).filter(([, value]) => value !== "");
   const search = new URLSearchParams(next).toString();
   const address = `${location.pathname}${search && `?${search}`}`;
   if (step) history.pushState(null, "", address);
   else history.replaceState(null, "", address);
-  asked.value = Object.fromEntries(next);
+  urlQuery.value = Object.fromEntries(next);
 }
 
 /**
  * Returns the attributes of a link that changes the query without a reload. The user can also open the link
  * in a new tab.
  */
-export function linkTo(changes: Asked, follow = () => ask(changes, { step: true })) {
-  const parts = Object.entries({ ...asked.value, ...changes }).filter(([, value]) => value !== "");
+export function linkTo(changes: UrlQuery, follow = () => updateQuery(changes, { step: true })) {
+  const parts = Object.entries({ ...urlQuery.value, ...changes }).filter(([, value]) => value !== "");
   const onClick = (click: MouseEvent) => {
     if (click.ctrlKey || click.metaKey || click.shiftKey) return;
     click.preventDefault();

@@ -8,7 +8,7 @@ import { wait } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
 /** The number of colleagues that one request returns. */
-const PAGE = 100;
+const PAGE_SIZE = 100;
 /** The number of account names that fit into one URL. */
 const LOOKUP_BATCH = 50;
 /** Above this number of unknown accounts, fetching the whole list is cheaper than looking up each account. */
@@ -21,9 +21,9 @@ export const choices = signal<Choices | null>(null);
  * Whether there are more colleagues than fit on one page. If so, `choices` holds only the first page and the
  * colleagues who were found by a search or a lookup.
  */
-export const isLarge = signal(false);
+export const isLargeCenter = signal(false);
 /** For each queue, the number of colleagues who can take an offer. Only set in a large contact center. */
-export const availableIn = signal<Record<string, number> | undefined>(undefined);
+export const availableByQueue = signal<Record<string, number> | undefined>(undefined);
 
 const byAccount = computed(() => new Map(choices.value?.agents.map((one) => [one.agent, one])));
 /**
@@ -40,7 +40,7 @@ interface ColleagueQuery {
 }
 
 const readColleagues = (query: ColleagueQuery): Promise<ColleaguePage> =>
-  callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS });
+  callStaff("GET /v1/colleagues", { query: { limit: PAGE_SIZE, ...query }, timeoutMs: TIMEOUT_MS });
 
 /** Adds or updates colleagues in `choices`. The colleagues in `first` move to the front of the list. */
 function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
@@ -56,7 +56,7 @@ function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
 export async function searchColleagues(query: ColleagueQuery): Promise<boolean> {
   const { agents, cursor, available } = await readColleagues(query);
   addColleagues(agents, agents);
-  if (query.availability) availableIn.value = available;
+  if (query.availability) availableByQueue.value = available;
   return cursor !== null;
 }
 
@@ -82,18 +82,17 @@ async function lookUp(): Promise<void> {
  */
 export function colleague(agent: string): AgentChoice | undefined {
   const known = byAccount.value.get(agent);
-  if (!known && agent && isLarge.value && !lookups.requested.has(agent)) {
+  if (!known && agent && isLargeCenter.value && !lookups.requested.has(agent)) {
     lookups.requested.add(agent);
     if (lookups.next.push(agent) === 1) setTimeout(lookUp);
   }
   return known;
 }
 
-/** Reloads `choices`. */
-export async function learnChoices(): Promise<void> {
+export async function loadChoices(): Promise<void> {
   try {
     const known = choices.peek();
-    const query = known && !isLarge.peek() ? {} : { agents: "none", unless: known?.revision ?? "" };
+    const query = known && !isLargeCenter.peek() ? {} : { agents: "none", unless: known?.revision ?? "" };
     const next = await callStaff("GET /v1/choices", { query });
     if (!next) return;
     const { agents, cursor } = next.revision ? await readColleagues({}) : { ...next, cursor: null };
@@ -102,7 +101,7 @@ export async function learnChoices(): Promise<void> {
     if (next.revision && next.revision === choices.peek()?.revision) return;
     lookups.requested.clear();
     batch(() => {
-      isLarge.value = cursor !== null || agents.length > PAGE;
+      isLargeCenter.value = cursor !== null || agents.length > PAGE_SIZE;
       choices.value = { ...next, agents };
     });
   } catch {
@@ -119,7 +118,7 @@ export const serviceTitle = (service: string): string =>
 export const agentName = (agent: string): string => colleague(agent)?.nick || agent;
 
 /** The display name of a disposition: `money_back` becomes "Money back". */
-export const resultName = (code: string): string => displayTitle(code);
+export const dispositionTitle = (code: string): string => displayTitle(code);
 
 export const serviceOf = (service: string): ServiceChoice | undefined =>
   choices.value?.services.find((one) => one.service === service);

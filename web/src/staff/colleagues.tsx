@@ -6,13 +6,13 @@ import type { AgentChoice } from "../api/index.ts";
 import { shortDay } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
-import { agentName, choices, colleague, isLarge, learnChoices, searchColleagues } from "./choices.ts";
-import { type Choice, Choose } from "./parts/Choose.tsx";
+import { agentName, choices, colleague, isLargeCenter, loadChoices, searchColleagues } from "./choices.ts";
+import { type Choice, Combobox } from "./parts/Combobox.tsx";
 
 const DEBOUNCE_MS = 100;
 const REFRESH_MS = 3000;
 
-const namesakes = computed(() => {
+const nickCounts = computed(() => {
   const counts = new Map<string, number>();
   for (const { nick } of choices.value?.agents ?? []) counts.set(nick, (counts.get(nick) ?? 0) + 1);
   return counts;
@@ -20,7 +20,7 @@ const namesakes = computed(() => {
 
 /** The name in a picker, with the account if a colleague has the same one. */
 export const colleagueLabel = ({ agent, nick }: AgentChoice): string =>
-  (namesakes.value.get(nick) ?? 0) > 1 ? `${nick} (${agent})` : nick || agent;
+  (nickCounts.value.get(nick) ?? 0) > 1 ? `${nick} (${agent})` : nick || agent;
 
 /** "Away until 21 Dec"; empty for a colleague who is not away. */
 export const awayText = ({ away_until: until }: AgentChoice): string =>
@@ -33,7 +33,7 @@ export function nameAndAbsence(agent: string): string {
 }
 
 /** Until the results arrive, Enter could choose the wrong person, so it does nothing. */
-function holdEnter(): () => void {
+function blockEnter(): () => void {
   const stop = new AbortController();
   const hold = (event: Event) => {
     if (event instanceof KeyboardEvent && (event.key !== "Enter" || event.isComposing)) return;
@@ -52,7 +52,7 @@ export function useColleagues(texts: (hasMore: (text: string) => boolean) => str
   const revision = useComputed(() => choices.value?.revision).value;
   /** Null after a failure. */
   const results = useMemo(() => signal(new Map<string, boolean | null>()), [revision, unit, availability]);
-  const wanted = isLarge.value ? [...new Set(texts((text) => results.value.get(text) === true))] : [];
+  const wanted = isLargeCenter.value ? [...new Set(texts((text) => results.value.get(text) === true))] : [];
   useEffect(() => {
     if (wanted.length === 0) return;
     const search = async (q: string) => {
@@ -68,7 +68,7 @@ export function useColleagues(texts: (hasMore: (text: string) => boolean) => str
     };
   }, [JSON.stringify(wanted), results]);
   const isPending = wanted.some((text) => text !== "" && !results.value.has(text));
-  useLayoutEffect(() => (isPending ? holdEnter() : undefined), [isPending]);
+  useLayoutEffect(() => (isPending ? blockEnter() : undefined), [isPending]);
   const hasFailed = wanted.some((text) => results.value.get(text) === null);
   return tStaff(isPending ? "choose.searching" : hasFailed ? "choose.failed" : "choose.none");
 }
@@ -77,8 +77,8 @@ export function useColleagues(texts: (hasMore: (text: string) => boolean) => str
 export function useAvailability(text: string, isOpen = true, unit = ""): string {
   useEffect(() => {
     if (!isOpen) return;
-    void learnChoices();
-    const timer = setInterval(() => isLarge.peek() || learnChoices(), REFRESH_MS);
+    void loadChoices();
+    const timer = setInterval(() => isLargeCenter.peek() || loadChoices(), REFRESH_MS);
     return () => clearInterval(timer);
   }, [isOpen]);
   return useColleagues(() => (isOpen ? [text.trim()] : []), unit, isOpen);
@@ -97,19 +97,19 @@ interface ColleagueFieldProps {
 /** Replaces a select of colleagues in a large center. */
 export function ColleagueField({ label, choices: all, chosen, onChange, unit }: ColleagueFieldProps) {
   const typed = useSignal<string | null>(null);
-  const empty = useColleagues(() => (typed.value === null ? [] : [typed.value.trim()]), unit);
+  const emptyText = useColleagues(() => (typed.value === null ? [] : [typed.value.trim()]), unit);
   return (
     <div
       class="colleague-field"
       onFocusOut={() => (typed.value = null)}
       onKeyDownCapture={(key) => key.key === "Enter" && key.preventDefault()}
     >
-      <Choose
+      <Combobox
         name="colleague"
         label={label}
         hint={tStaff("choose.colleague")}
         choices={all}
-        empty={empty}
+        emptyText={emptyText}
         text={typed.value ?? chosen}
         onText={(text) => {
           typed.value = text;

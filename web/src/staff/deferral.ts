@@ -2,12 +2,12 @@
 
 import { tStaff } from "../i18n/staff.ts";
 
-export const DEFERRED = "system.deferred";
+export const DEFERRED_KEY = "system.deferred";
 
 /** Why a customer was asked to leave a message. The value "reply" marks a conversation that staff started instead. */
 const REASONS = ["closed", "unstaffed", "full", "slow"] as const;
 
-const reasonOf = (data: Record<string, string>) => REASONS.find((reason) => reason === data[DEFERRED]);
+const reasonOf = (data: Record<string, string>) => REASONS.find((reason) => reason === data[DEFERRED_KEY]);
 
 export const isLeftMessage = (data: Record<string, string>): boolean => reasonOf(data) !== undefined;
 

@@ -6,9 +6,9 @@ import type { ConversationView, DescribeEvent } from "../conversation/index.ts";
 import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { agentName, queueTitle, resultName, stepTitle } from "./choices.ts";
+import { agentName, dispositionTitle, queueTitle, stepTitle } from "./choices.ts";
 import { givenName } from "./customerName.ts";
-import { DEFERRED, describeDeferral } from "./deferral.ts";
+import { DEFERRED_KEY, describeDeferral } from "./deferral.ts";
 import { describeCenter } from "./describeCenter.ts";
 
 const serviceOf = ({ events }: ConversationView): string =>
@@ -28,14 +28,14 @@ function withNames(event: Event, model: ConversationView): Event {
       return { ...event, to: "agent" in to ? { agent: agentName(to.agent) } : { queue: queueTitle(to.queue) } };
     }
     case "disposition":
-      return { ...event, code: resultName(event.code) };
+      return { ...event, code: dispositionTitle(event.code) };
     default:
       return event;
   }
 }
 
 /** The `joined` event already shows that an agent was offered the conversation and accepted it. */
-const HIDDEN = ["offered", "assigned"];
+const HIDDEN_EVENTS = ["offered", "assigned"];
 /** The header and the side panel show the current value of this userdata. */
 const SHOWN_BESIDE = /^(system\.(language|locale|reference)|customer\.language)$/;
 
@@ -44,13 +44,13 @@ export const describeWithNames: DescribeEvent = (event, model) => {
     return event.type === "closed" ? tStaff("event.importedEnd") : null;
   const text = describeCenter(event, model);
   if (text !== undefined) return text;
-  if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);
+  if (event.type === "data" && event.set?.[DEFERRED_KEY]) return describeDeferral(event.set);
   if (event.type === "data" && event.set?.["system.knowledge"]) return null;
   if (event.type === "data" && Object.keys(event.set ?? {}).every((key) => SHOWN_BESIDE.test(key))) return null;
   // A wait that starts with this event is not the previous conversation's.
   if (event.type === "data" && Number(event.set?.["system.returned_wait"]) < Date.parse(event.at))
     return tStaff("event.waitReturned");
-  return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
+  return HIDDEN_EVENTS.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
 };
 
 /** What the other side of a conversation is called. The recipient of a forward is not a customer. */

@@ -7,13 +7,13 @@ import { tStaff } from "../i18n/staff.ts";
 import { actionTitle, agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 import { tMacro } from "./macros/i18n.ts";
 
-const SKIPPED = ["tags", "set", "mention", "assign", "queue", "say", "dismiss", "limit"] as const;
+const SKIPPABLE_EFFECTS = ["tags", "set", "mention", "assign", "queue", "say", "dismiss", "limit"] as const;
 
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeCenter(event: Event, model: ConversationView): string | null | undefined {
   switch (event.type) {
     case "identified":
-      return identified(event, model);
+      return describeIdentified(event, model);
     case "consult_requested": {
       const from = actorName(event, model);
       const text = tStaff(`event.invited.${event.mode}`, { from, to: inviteeName(event.target) });
@@ -26,14 +26,14 @@ export function describeCenter(event: Event, model: ConversationView): string | 
       // The `joined` event of a conference has its own line.
       return requestOf(event, model)?.mode === "consult" ? tStaff("event.consultBegan", { name: agentName(event.agent) }) : null;
     case "consult_ended":
-      return consultEnded(event, model);
+      return describeConsultEnd(event, model);
     case "parked": {
       const text = tStaff(event.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: dayAndTime(event.due) });
       return event.workbin && !event.workbin.startsWith("agent:") ? `${text} (${workbinTitle(event.workbin)})` : text;
     }
     case "unparked":
       if (event.why === "pull") return null;
-      if (event.why === "due") return tStaff(`event.unparked.${whyWoken(event, model)}`);
+      if (event.why === "due") return tStaff(`event.unparked.${wakeReason(event, model)}`);
       return tStaff(event.why === "message" ? "event.unparked.message" : "event.unparked");
     case "inbox_changed":
       if (event.why !== "entered" && event.why !== "assigned") return null;
@@ -51,7 +51,7 @@ export function describeCenter(event: Event, model: ConversationView): string | 
       return tStaff(event.of === "contact" ? "event.contactTags" : "event.tags", { changes: changes.join(", ") });
     }
     case "rule_applied": {
-      const skipped = SKIPPED.filter((effect) => event.skipped.includes(effect)).map((effect) =>
+      const skipped = SKIPPABLE_EFFECTS.filter((effect) => event.skipped.includes(effect)).map((effect) =>
         tMacro(`event.skipped.${effect}`),
       );
       return tMacro(skipped.length ? "event.ruleSkipped" : "event.rule", {
@@ -73,7 +73,7 @@ export function describeCenter(event: Event, model: ConversationView): string | 
 }
 
 /** Before its time, the line above says why, such as the answer to a forward. */
-function whyWoken({ seq, at }: Event, model: ConversationView): "due" | "failed" | "related" {
+function wakeReason({ seq, at }: Event, model: ConversationView): "due" | "failed" | "related" {
   const earlier = model.events.peek().filter((event) => event.seq < seq);
   const parked = earlier.findLast(({ type }) => type === "parked");
   if (parked?.type === "parked" && Date.parse(parked.due) <= Date.parse(at)) return "due";
@@ -119,7 +119,7 @@ const isConsultant = (party: Party | undefined, model: ConversationView): boolea
   party?.audience === "staff" && findLast(model, "consult_accepted", ({ agent }) => agent === party.agent) !== undefined;
 
 /** The server repeats this event to confirm a change of tags. */
-function identified(event: EventOf<"identified">, model: ConversationView): string | null {
+function describeIdentified(event: EventOf<"identified">, model: ConversationView): string | null {
   const before = findLast(model, "identified", ({ seq }) => seq < event.seq);
   if (!before) return tStaff(event.verified ? "event.identifiedVerified" : "event.identified");
   return before.contact_id === event.contact_id ? null : tStaff("event.relinked");
@@ -131,7 +131,7 @@ const FAILURES: Partial<Record<ConsultEndReason, Parameters<typeof tStaff>[0]>> 
   unavailable: "event.invitationUnavailable",
 };
 
-function consultEnded(event: EventOf<"consult_ended">, model: ConversationView): string | null {
+function describeConsultEnd(event: EventOf<"consult_ended">, model: ConversationView): string | null {
   const request = requestOf(event, model);
   if (!request || event.why === "assigned" || event.why === "replaced") return null;
   const accepted = findLast(model, "consult_accepted", ({ consult }) => consult === event.consult);

@@ -23,7 +23,7 @@ const resultOf = <T>(request: IDBRequest<T>) =>
     request.onerror = reject;
   });
 
-async function stored<T>(use: (files: IDBObjectStore) => IDBRequest<T>): Promise<T | undefined> {
+async function withFileStore<T>(use: (files: IDBObjectStore) => IDBRequest<T>): Promise<T | undefined> {
   try {
     if (!database) {
       const opening = indexedDB.open("holdfast.drafts");
@@ -36,27 +36,27 @@ async function stored<T>(use: (files: IDBObjectStore) => IDBRequest<T>): Promise
   }
 }
 
-export const filesIn = (draft: string): DraftFile[] => JSON.parse(draft || "[]");
-export const listing = (files: readonly DraftFile[]): string => (files.length ? JSON.stringify(files) : "");
+export const parseFiles = (draft: string): DraftFile[] => JSON.parse(draft || "[]");
+export const serializeFiles = (files: readonly DraftFile[]): string => (files.length ? JSON.stringify(files) : "");
 
 /** The caller must list the result in a draft at once. */
 export function keepFile(file: File): DraftFile {
   const id = uid();
   inMemory.set(id, file);
-  void stored((files) => files.put(file, id));
+  void withFileStore((files) => files.put(file, id));
   return { id, name: file.name, size: file.size };
 }
 
 export const readFile = async ({ id }: DraftFile): Promise<File | undefined> =>
-  inMemory.get(id) ?? stored((files) => files.get(id));
+  inMemory.get(id) ?? withFileStore((files) => files.get(id));
 
 /** Deletes the files that no stored draft lists. */
 export async function sweepFiles(): Promise<void> {
-  const ids = [...inMemory.keys(), ...((await stored((files) => files.getAllKeys())) ?? [])].map(String);
+  const ids = [...inMemory.keys(), ...((await withFileStore((files) => files.getAllKeys())) ?? [])].map(String);
   const stores = (["localStorage", "sessionStorage"] as const).map((area) => new Store(area, "holdfast."));
   const drafts = stores.flatMap((store) => store.keys("").map((key) => store.get(key))).join();
   for (const id of ids.filter((id) => !drafts.includes(id))) {
     inMemory.delete(id);
-    await stored((files) => files.delete(id));
+    await withFileStore((files) => files.delete(id));
   }
 }

@@ -10,7 +10,7 @@ import { sweepFiles } from "./draftFiles.ts";
 import { browserStore, callStaff, me } from "./me.ts";
 
 /** Writing this key notifies the other tabs, because only a tab itself can clear its session storage. */
-const NOTICE = "erased";
+const NOTICE_KEY = "erased";
 /** The minimum time between two checks that a return to the window causes. */
 const CHECK_EVERY_MS = 60_000;
 /** An erasure closes an open conversation first, and has usually deleted it after this time. */
@@ -39,12 +39,12 @@ function clearTab(session: string): void {
 
 export function forgetErased(session: string): void {
   clearTab(session);
-  browserStore.set(NOTICE, session);
-  browserStore.remove(NOTICE);
+  browserStore.set(NOTICE_KEY, session);
+  browserStore.remove(NOTICE_KEY);
 }
 
 globalThis.addEventListener?.("storage", ({ key, newValue }) => {
-  if (key === browserStore.prefix + NOTICE && newValue) clearTab(JSON.parse(newValue));
+  if (key === browserStore.prefix + NOTICE_KEY && newValue) clearTab(JSON.parse(newValue));
 });
 
 /** An erasure closes a conversation in this way, but so can an integration. */

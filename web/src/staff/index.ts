@@ -2,8 +2,8 @@
 
 import "./language.ts";
 
-export { AsOf, Frame, inboxAddress, pageAddress, type StaffPage, way } from "./Frame.tsx";
-export { callStaff, isSupervisor, type Me, me, retryStaff, signedOut, signOut, staffStore } from "./me.ts";
+export { AsOf, Frame, inboxAddress, pageAddress, pageLink, type StaffPage } from "./Frame.tsx";
+export { callStaff, endSignIn, isSupervisor, type Me, me, retryStaff, signOut, staffStore } from "./me.ts";
 export { SignIn } from "./SignIn.tsx";
 export { StaffSocket } from "./socket.ts";
 export { asOf, duration, isCurrent, now, secondsSince, waitAge, waitTime } from "./time.ts";

@@ -5,7 +5,7 @@ import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
 import { discardDrafts } from "../conversation/composer/draft.ts";
 import { backoff, Problem, type RequestOptions, request, SignOuts, Store, uid, wait, withRetry } from "../transport/index.ts";
 import { sweepFiles } from "./draftFiles.ts";
-import { isReturning, signInStep } from "./steps.ts";
+import { isSsoCallback, signInStep } from "./steps.ts";
 import {
   browserStore,
   forgetToken,
@@ -24,7 +24,7 @@ export { browserStore, type Me, staffStore } from "./storage.ts";
  * provider or opened a link for setting a password. The tab must finish that sign-in even if another user is
  * already signed in.
  */
-const isSigningIn = () => signInStep.peek() !== null || isReturning();
+const isSigningIn = () => signInStep.peek() !== null || isSsoCallback();
 
 /** Null if nobody is signed in. */
 export const me = signal<Me | null>(isSigningIn() ? null : storedSignIn());
@@ -47,7 +47,7 @@ export const callStaff = send as Call<"staff">;
  */
 export const retryStaff = ((route: string, options: RequestOptions) => withRetry(() => send(route, options))) as Call<"staff">;
 
-export function device(): string {
+export function deviceName(): string {
   const name = browserStore.get<string>("device") ?? `desk-${uid().slice(0, 8)}`;
   browserStore.set("device", name);
   return name;
@@ -55,23 +55,23 @@ export function device(): string {
 
 /** Signs in. If the server requires a second factor or a new password, moves to that step instead. */
 export async function signIn(agent: string, password: string, code?: string): Promise<void> {
-  const body = { agent, password, device: device() };
+  const body = { agent, password, device: deviceName() };
   try {
     const response = code
       ? callStaff("POST /v1/sign-in/second-factor", { body: { ...body, code } })
       : callStaff("POST /v1/sign-in", { body });
     finishSignIn(await response, password);
   } catch (problem) {
-    const why = problem instanceof Problem && problem.code;
-    if (why !== "second_factor_required" && why !== "second_factor_setup_required") throw problem;
-    signInStep.value = { kind: why === "second_factor_required" ? "code" : "setup", credentials: { agent, password } };
+    const errorCode = problem instanceof Problem && problem.code;
+    if (errorCode !== "second_factor_required" && errorCode !== "second_factor_setup_required") throw problem;
+    signInStep.value = { kind: errorCode === "second_factor_required" ? "code" : "setup", credentials: { agent, password } };
   }
 }
 
 export function finishSignIn(signedIn: SignedIn, password: string): void {
   const { agent, token, must_change_password } = signedIn;
   if (must_change_password) signInStep.value = { kind: "temporary", credentials: { agent, password }, token };
-  else remember(signedIn);
+  else setSignedIn(signedIn);
 }
 
 export function cancelSignIn(): void {
@@ -90,7 +90,7 @@ export const tokenChanges = { done: 0, pending: null as Promise<unknown> | null 
 export async function replaceToken(response: Promise<SignedIn>): Promise<void> {
   const change = response.then((signedIn) => {
     tokenChanges.done += 1;
-    remember(signedIn);
+    setSignedIn(signedIn);
   });
   tokenChanges.pending = change.catch(() => {}).then(() => (tokenChanges.pending = null));
   await change;
@@ -113,7 +113,7 @@ export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   return kept;
 }
 
-export function remember(next: Me): void {
+export function setSignedIn(next: Me): void {
   const kept = persist(next);
   signedOutBy.value = undefined;
   signInStep.value = null;
@@ -121,10 +121,10 @@ export function remember(next: Me): void {
 }
 
 /** Ends a sign-in whose token is no longer valid. Conversations and drafts are kept for the next sign-in. */
-export function signedOut(why?: ErrorCode): void {
-  const who = me.peek();
-  if (who) forgetToken(who.token);
-  signedOutBy.value = why;
+export function endSignIn(errorCode?: ErrorCode): void {
+  const user = me.peek();
+  if (user) forgetToken(user.token);
+  signedOutBy.value = errorCode;
   me.value = null;
 }
 
@@ -150,7 +150,7 @@ const signOuts = new SignOuts("staff", (agent) => {
 export async function signOut(): Promise<void> {
   const { value } = me;
   const store = signInStore();
-  signedOut();
+  endSignIn();
   store.remove("me");
   browserStore.set("signedOut", true);
   if (!value) return;

@@ -9,7 +9,7 @@ import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
 import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { type ConnectionState, network, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
 import { checkStoredText, forgetErased } from "./erasures.ts";
-import { callStaff, type Me, me, remember, signedOut, tokenChanges } from "./me.ts";
+import { callStaff, endSignIn, type Me, me, setSignedIn, tokenChanges } from "./me.ts";
 
 export interface StaffSocketOptions {
   /** Holds the outboxes of the conversations. */
@@ -34,7 +34,7 @@ export class StaffSocket {
   /** The open conversations, by session. */
   readonly models = signal<ReadonlyMap<string, ConversationModel>>(new Map());
   private readonly options: StaffSocketOptions;
-  private readonly who: Me;
+  private readonly user: Me;
   private socket: ReconnectingSocket;
   private renewTimer: ReturnType<typeof setTimeout> | undefined;
   private tokenChangesAtConnect: number;
@@ -45,9 +45,9 @@ export class StaffSocket {
   /** Conversations that the server is streaming but that are not open here. */
   private readonly unopened = new Set<string>();
 
-  constructor(who: Me, options: StaffSocketOptions) {
+  constructor(user: Me, options: StaffSocketOptions) {
     this.options = options;
-    this.who = who;
+    this.user = user;
     this.tokenChangesAtConnect = tokenChanges.done;
     this.socket = this.createSocket();
   }
@@ -58,7 +58,7 @@ export class StaffSocket {
       path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
       token: () => {
         this.tokenChangesAtAttempt = tokenChanges.done;
-        return me.value?.token ?? this.who.token;
+        return me.value?.token ?? this.user.token;
       },
       onFrame: (frame) => this.receive(frame),
       onConnect: () => this.onConnect(),
@@ -172,8 +172,8 @@ export class StaffSocket {
   }
 
   private receive(frame: Frame): void {
-    if (frame.token && me.value?.agent === this.who.agent) {
-      remember({ ...me.value, ...frame.token });
+    if (frame.token && me.value?.agent === this.user.agent) {
+      setSignedIn({ ...me.value, ...frame.token });
       this.scheduleRenewal();
     }
     const session = frame.session ?? frame.ack?.session ?? frame.refused?.session;
@@ -198,9 +198,9 @@ export class StaffSocket {
     return true;
   }
 
-  private end(why?: ErrorCode): void {
+  private end(errorCode?: ErrorCode): void {
     if (tokenChanges.pending) {
-      void tokenChanges.pending.then(() => this.state.peek() !== "ended" && this.end(why));
+      void tokenChanges.pending.then(() => this.state.peek() !== "ended" && this.end(errorCode));
     } else if (tokenChanges.done !== this.tokenChangesAtConnect) {
       this.tokenChangesAtConnect = tokenChanges.done;
       this.socket.stop();
@@ -208,7 +208,7 @@ export class StaffSocket {
       this.start();
     } else {
       this.stop();
-      signedOut(why);
+      endSignIn(errorCode);
     }
   }
 
@@ -228,7 +228,7 @@ export class StaffSocket {
     try {
       const renewed = await callStaff("POST /v1/agents/me/token", { body: {} });
       // Another tab may have signed out or switched the account meanwhile.
-      if (me.peek() === value) remember({ ...value, ...renewed });
+      if (me.peek() === value) setSignedIn({ ...value, ...renewed });
     } catch (problem) {
       if (!(problem instanceof Problem) || !problem.retryable) return;
       await wait(RENEW_MS.retry);

@@ -28,7 +28,7 @@ export const signInStep = signal(linkInAddress());
 globalThis.addEventListener?.("hashchange", () => linkInAddress() && location.reload());
 
 /** Whether an identity provider has just redirected to this page. */
-export function isReturning(): boolean {
+export function isSsoCallback(): boolean {
   const query = new URLSearchParams(globalThis.location?.search);
   return query.has("state") && (query.has("code") || query.has("error"));
 }

@@ -13,7 +13,7 @@ export const sharedStore = new Store("localStorage", "holdfast.desk.");
 /** A framed desk always has its own sign-in. */
 const canShare = typeof window !== "undefined" && window.parent === window;
 /** Characters at the end of a token that identify it. */
-const TOKEN_MARK = 12;
+const TOKEN_SUFFIX_LENGTH = 12;
 
 /**
  * Local storage outlives the browser, and a session cookie does not. The stored token is therefore masked with
@@ -35,14 +35,14 @@ export function sharedSignIn(): Me | null {
   const [stored, session] = [sharedStore.get<Me & { session: string }>("me"), browserSession()];
   if (!stored || !session || stored.session !== session.id) return null;
   const token = toggleMask(stored.token, session.mask);
-  return token.slice(-TOKEN_MARK) === sharedStore.get("rejected") ? null : { ...stored, token };
+  return token.slice(-TOKEN_SUFFIX_LENGTH) === sharedStore.get("rejected") ? null : { ...stored, token };
 }
 
 /** False if the browser has no session cookie, or its storage is full. */
-function storeShared(who: Me): boolean {
+function storeShared(user: Me): boolean {
   const session = browserSession();
-  if (session) sharedStore.set("me", { ...who, token: toggleMask(who.token, session.mask), session: session.id });
-  return sharedSignIn()?.token === who.token;
+  if (session) sharedStore.set("me", { ...user, token: toggleMask(user.token, session.mask), session: session.id });
+  return sharedSignIn()?.token === user.token;
 }
 
 const ownSignIn = () => staffStore.get<Me>("me");
@@ -53,9 +53,9 @@ export const storedSignIn = (): Me | null => ownSignIn() ?? sharedSignIn();
 export const signInStore = (): Store => (!ownSignIn() && browserSession() ? sharedStore : staffStore);
 
 /** A new sign-in starts in the tab, and a new token stays where the previous one was. */
-export function storeSignIn(who: Me, isNew: boolean): void {
+export function storeSignIn(user: Me, isNew: boolean): void {
   if (isNew) staffStore.remove("preferences");
-  if (isNew || ownSignIn() || !storeShared(who)) staffStore.set("me", who);
+  if (isNew || ownSignIn() || !storeShared(user)) staffStore.set("me", user);
 }
 
 /** Hands this tab's sign-in to all tabs. */
@@ -70,7 +70,7 @@ export function shareSignIn(): void {
 export function forgetToken(token: string): void {
   if (signInStore() === staffStore) staffStore.remove("me");
   // Removing the shared sign-in could remove a newer one, which another tab is just storing.
-  else sharedStore.set("rejected", token.slice(-TOKEN_MARK));
+  else sharedStore.set("rejected", token.slice(-TOKEN_SUFFIX_LENGTH));
 }
 
 /** Calls back when another tab may have changed a value. A page in the back-forward cache gets no events. */

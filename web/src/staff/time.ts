@@ -7,8 +7,7 @@ import { signal } from "@preact/signals";
 import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
 
-/** The page counts as stale when the server has sent nothing for this many milliseconds. */
-const CURRENT = 5000;
+const STALE_AFTER_MS = 5000;
 
 /** The server's time in milliseconds. It advances every second unless the page is stale. */
 export const now = signal(clock.now());
@@ -20,17 +19,17 @@ export const asOf = signal(clock.now());
  * Starts the clock, and returns a function that stops the clock. `lastReceivedAt` must return the local time
  * at which the last frame arrived.
  */
-export function keepTime(lastReceivedAt: () => number): () => void {
+export function startClock(lastReceivedAt: () => number): () => void {
   const began = Date.now();
-  const beat = () => {
+  const tick = () => {
     const last = lastReceivedAt();
     // Before the first frame arrives, measure the server's silence from the start of the clock.
-    isCurrent.value = Date.now() - (last || began) < CURRENT;
+    isCurrent.value = Date.now() - (last || began) < STALE_AFTER_MS;
     if (last) asOf.value = last + clock.skew;
     if (isCurrent.value) now.value = clock.now();
   };
-  beat();
-  const timer = setInterval(beat, 1000);
+  tick();
+  const timer = setInterval(tick, 1000);
   return () => clearInterval(timer);
 }
 

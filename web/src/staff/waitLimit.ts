@@ -5,21 +5,21 @@
 
 import { computed, signal } from "@preact/signals";
 import { Store } from "../transport/index.ts";
-import { asked } from "./address.ts";
+import { urlQuery } from "./address.ts";
 import { now } from "./time.ts";
 
-export const LIMITS = [30, 60, 120, 300, 600, 1800];
+export const WAIT_LIMIT_CHOICES = [30, 60, 120, 300, 600, 1800];
 
 const store = new Store("localStorage", "holdfast.watch.");
 const chosen = signal(store.get<number>("limit") ?? 120);
 
 /** The active limit, in seconds. */
-export const limit = computed(() => {
-  const said = Number(asked.value["limit"]);
-  return said > 0 ? said : chosen.value;
+export const waitLimit = computed(() => {
+  const fromUrl = Number(urlQuery.value["limit"]);
+  return fromUrl > 0 ? fromUrl : chosen.value;
 });
 
-export function setLimit(seconds: number): void {
+export function setWaitLimit(seconds: number): void {
   chosen.value = seconds;
   store.set("limit", seconds);
 }
@@ -27,14 +27,14 @@ export function setLimit(seconds: number): void {
 export type Heat = "" | "warm" | "hot";
 
 /** The urgency of a wait: `warm` (amber) from two thirds of the limit, and `hot` (red) from the limit. */
-export function heat(seconds: number, most: number): Heat {
-  if (seconds >= most) return "hot";
-  return seconds >= (most * 2) / 3 ? "warm" : "";
+export function heat(seconds: number, limitSeconds: number): Heat {
+  if (seconds >= limitSeconds) return "hot";
+  return seconds >= (limitSeconds * 2) / 3 ? "warm" : "";
 }
 
 /** Returns the length and urgency of a wait. `part` is the length as a fraction of the limit. */
 export function waitOf(since: string | null | undefined): { seconds: number; part: number; heat: Heat } {
   if (!since) return { seconds: 0, part: 0, heat: "" };
   const seconds = Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));
-  return { seconds, part: Math.min(1, seconds / limit.value), heat: heat(seconds, limit.value) };
+  return { seconds, part: Math.min(1, seconds / waitLimit.value), heat: heat(seconds, waitLimit.value) };
 }

@@ -34,7 +34,7 @@ const mix = (from: Rgb, to: Rgb, share: number): Rgb =>
   from.map((part, at) => part + ((to[at] ?? 0) - part) * share) as unknown as Rgb;
 
 /** The color, moved toward black or white until it is readable on `background`. */
-function readable(color: Rgb, background: Rgb): Rgb {
+function makeReadable(color: Rgb, background: Rgb): Rgb {
   const goal = luminance(background) > 0.4 ? BLACK : WHITE;
   for (let share = 0; share < 1; share += 0.04) {
     const moved = mix(color, goal, share);
@@ -49,10 +49,10 @@ export function accentTokens(color: string, isDark: boolean): Record<string, str
   const given = parseColor(color);
   if (!given) return null;
   const surface: Rgb = isDark ? [31, 41, 44] : WHITE;
-  const accent = readable(given, surface);
+  const accent = makeReadable(given, surface);
   // Darkening turns yellow into brown, so a light color stays as a fill with black text, unless it is nearly white.
   const isLight = contrast(given, WHITE) > 1.2 && contrast(given, WHITE) < 3;
-  const call = isLight ? given : readable(given, WHITE);
+  const call = isLight ? given : makeReadable(given, WHITE);
   const on = contrast(accent, WHITE) >= 4.5 ? WHITE : BLACK;
   return {
     "--accent": toHex(accent),

@@ -5,20 +5,20 @@ import { isolate } from "../i18n/index.ts";
 import { Routing } from "../routing/Routing.tsx";
 import { choices, queueTitle } from "../staff/choices.ts";
 import { colleagueLabel, useColleagues } from "../staff/colleagues.tsx";
-import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
+import { type Choice, Combobox, exactMatch } from "../staff/parts/Combobox.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
 import { tWatch } from "./i18n.ts";
 import type { DialogRequest, SupervisorState } from "./state.ts";
 
 export function Dialogs({ supervisor }: { supervisor: SupervisorState }) {
-  const asks = supervisor.dialog.value;
-  if (!asks) return null;
-  if (asks.what === "routing") return <Routing {...asks} onClose={() => (supervisor.dialog.value = null)} />;
-  return asks.what === "hand" ? (
-    <HandOn key={asks.session} asks={asks} supervisor={supervisor} />
+  const request = supervisor.dialog.value;
+  if (!request) return null;
+  if (request.kind === "routing") return <Routing {...request} onClose={() => (supervisor.dialog.value = null)} />;
+  return request.kind === "hand" ? (
+    <TransferDialog key={request.session} request={request} supervisor={supervisor} />
   ) : (
-    <Close asks={asks} supervisor={supervisor} />
+    <CloseDialog request={request} supervisor={supervisor} />
   );
 }
 
@@ -40,23 +40,23 @@ function targets(): Choice[] {
   ];
 }
 
-interface AskProps {
-  asks: DialogRequest;
+interface DialogProps {
+  request: DialogRequest;
   supervisor: SupervisorState;
 }
 
-function HandOn({ asks: { session, name }, supervisor }: AskProps) {
+function TransferDialog({ request: { session, name }, supervisor }: DialogProps) {
   const text = useSignal("");
-  const trouble = useSignal("");
-  const empty = useColleagues(() => [text.value.trim()]);
+  const error = useSignal("");
+  const emptyText = useColleagues(() => [text.value.trim()]);
   const all = targets();
   const close = () => (supervisor.dialog.value = null);
   const submit = (form: HTMLFormElement) => {
     const fields = new FormData(form);
     const typed = String(fields.get("target") ?? "").trim();
-    const choice = meant(all, typed);
+    const choice = exactMatch(all, typed);
     if (!choice) {
-      trouble.value = tWatch("hand.unknown", { name: isolate(typed) });
+      error.value = tWatch("hand.unknown", { name: isolate(typed) });
       return;
     }
     const [kind = "", id = ""] = choice.value.split(/ (.*)/s);
@@ -78,17 +78,17 @@ function HandOn({ asks: { session, name }, supervisor }: AskProps) {
         }}
       >
         <h2>{title}</h2>
-        <Choose
+        <Combobox
           name="target"
           label={tWatch("hand.to")}
-          empty={empty}
+          emptyText={emptyText}
           choices={all}
           text={text.value}
           onText={(next) => {
             text.value = next;
-            trouble.value = "";
+            error.value = "";
           }}
-          trouble={trouble.value}
+          error={error.value}
         />
         <Field label={tWatch("hand.note")} name="word" lines={2} />
         <div class="row">
@@ -102,16 +102,16 @@ function HandOn({ asks: { session, name }, supervisor }: AskProps) {
   );
 }
 
-function Close({ asks, supervisor }: AskProps) {
+function CloseDialog({ request, supervisor }: DialogProps) {
   const close = () => (supervisor.dialog.value = null);
-  const title = tWatch("close.title", { name: isolate(asks.name) });
+  const title = tWatch("close.title", { name: isolate(request.name) });
   return (
     <Dialog label={title} class="ask" onClose={close}>
       <form
         onSubmit={(sent) => {
           sent.preventDefault();
           close();
-          void supervisor.close(asks);
+          void supervisor.close(request);
         }}
       >
         <h2>{title}</h2>

@@ -1,7 +1,7 @@
 import type { Board } from "../api/index.ts";
 import { choices } from "../staff/choices.ts";
 import { SupervisorState } from "./state.ts";
-import { Whole } from "./Watch.tsx";
+import { BoardView } from "./Watch.tsx";
 
 import "./watch.css";
 
@@ -22,7 +22,7 @@ const AGENTS: [string, string, string | null, number, number][] = [
   ["Cleo", "not_ready", "lunch", 12, 0],
   ["Omar", "not_ready", "training", 12, 0],
 ];
-const SAID = ["Viktor", "Zofia", "هدى", "Anke", "Signe", "Tomasz", "Noor", "Jonas", "Leyla"];
+const NICKS = ["Viktor", "Zofia", "هدى", "Anke", "Signe", "Tomasz", "Noor", "Jonas", "Leyla"];
 
 const board: Board = {
   at: ago(0),
@@ -45,7 +45,7 @@ const board: Board = {
     load: busy,
     skills: {},
   })),
-  waiting: SAID.slice(0, 4).map((nick, at) => ({
+  waiting: NICKS.slice(0, 4).map((nick, at) => ({
     session: `w${at}`,
     service: "shop",
     queue: "returns",
@@ -53,7 +53,7 @@ const board: Board = {
     overdue: at === 0 ? ("first_reply" as const) : null,
     since: ago(252 - at * 60),
   })),
-  open: SAID.slice(4).map((nick, at) => ({
+  open: NICKS.slice(4).map((nick, at) => ({
     session: `o${at}`,
     service: "shop",
     queue: "orders",
@@ -85,6 +85,6 @@ const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (
   <main class="page">
-    <Whole supervisor={supervisor} board={board} backlog={null} />
+    <BoardView supervisor={supervisor} board={board} backlog={null} />
   </main>
 );

@@ -3,10 +3,10 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Backlog, Board } from "../api/index.ts";
-import { ask, asked } from "../staff/address.ts";
+import { updateQuery, urlQuery } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
-import { Frame, inboxAddress, isSupervisor, type Me, me, now, pageAddress, SignIn, waitTime, way } from "../staff/index.ts";
-import { LIMITS, limit, setLimit } from "../staff/waitLimit.ts";
+import { Frame, inboxAddress, isSupervisor, type Me, me, now, pageAddress, pageLink, SignIn, waitTime } from "../staff/index.ts";
+import { setWaitLimit, WAIT_LIMIT_CHOICES, waitLimit } from "../staff/waitLimit.ts";
 import { Button, CloseIcon, GaugeIcon, TrayIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
@@ -24,12 +24,12 @@ import { SupervisorState } from "./state.ts";
 import "./watch.css";
 
 export function Watch() {
-  const who = me.value;
-  return who ? <Page key={who.agent} who={who} /> : <SignIn />;
+  const user = me.value;
+  return user ? <Page key={user.agent} user={user} /> : <SignIn />;
 }
 
-function Page({ who }: { who: Me }) {
-  const supervisor = useMemo(() => new SupervisorState(who), []);
+function Page({ user }: { user: Me }) {
+  const supervisor = useMemo(() => new SupervisorState(user), []);
   useEffect(() => {
     supervisor.start();
     return () => supervisor.stop();
@@ -38,31 +38,31 @@ function Page({ who }: { who: Me }) {
   const backlog = useBacklog(board);
   const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
   return (
-    <Frame page="watch" socket={supervisor.socket} status={<Own supervisor={supervisor} />}>
+    <Frame page="watch" socket={supervisor.socket} status={<OwnLoad supervisor={supervisor} />}>
       <main class={`page ${isWatching ? "watching" : ""}`}>
         <header>
           <h1>{tWatch("title")}</h1>
           <Units />
           <Limit />
           <span class="grow" />
-          <a class="button bare low" href={inboxAddress({ view: "open", unit: asked.value["unit"] ?? "" })}>
+          <a class="button bare low" href={inboxAddress({ view: "open", unit: urlQuery.value["unit"] ?? "" })}>
             <TrayIcon />
             {tWatch("conversations")}
           </a>
-          <a class="button bare low" href={wall()} target="_blank" rel="noopener opener">
+          <a class="button bare low" href={wallUrl()} target="_blank" rel="noopener opener">
             <GaugeIcon />
             {tWatch("wall.open")}
           </a>
         </header>
-        <News supervisor={supervisor} />
+        <FeedbackBar supervisor={supervisor} />
         {isSupervisor.value ? (
           board ? (
-            <Whole supervisor={supervisor} board={board} backlog={backlog} />
+            <BoardView supervisor={supervisor} board={board} backlog={backlog} />
           ) : (
-            <Waits isOld={supervisor.isUnsupported.value} />
+            <BoardLoading isUnsupported={supervisor.isUnsupported.value} />
           )
         ) : (
-          <Need />
+          <SupervisorRequired />
         )}
       </main>
       <Dialogs supervisor={supervisor} />
@@ -71,9 +71,17 @@ function Page({ who }: { who: Me }) {
 }
 
 /** Renders the board (the live figures of queues and agents), next to any monitored conversations. */
-export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorState; board: Board; backlog: Backlog | null }) {
+export function BoardView({
+  supervisor,
+  board,
+  backlog,
+}: {
+  supervisor: SupervisorState;
+  board: Board;
+  backlog: Backlog | null;
+}) {
   const trend = supervisor.trends.trend.value;
-  const seen = inUnit(board, asked.value["unit"] ?? "");
+  const seen = inUnit(board, urlQuery.value["unit"] ?? "");
   const ofQueue = useInboxWork("queue", !!backlog, board.today?.from.slice(0, 10));
   const ofAgent = useInboxWork("agent", !!backlog, board.today?.from.slice(0, 10));
   const agents = <Agents agents={seen.agents} workOf={ofAgent} supervisor={supervisor} />;
@@ -109,8 +117,8 @@ function Units() {
       class="pick"
       aria-label={label}
       title={label}
-      value={asked.value["unit"] ?? ""}
-      onChange={({ currentTarget }) => ask({ unit: currentTarget.value })}
+      value={urlQuery.value["unit"] ?? ""}
+      onChange={({ currentTarget }) => updateQuery({ unit: currentTarget.value })}
     >
       <option value="">{tWatch("filter.units")}</option>
       {units.map(({ unit, title }) => (
@@ -124,16 +132,16 @@ function Units() {
 
 function Limit() {
   const label = tWatch("filter.limit");
-  const all = [...new Set([...LIMITS, limit.value])].sort((a, b) => a - b);
+  const all = [...new Set([...WAIT_LIMIT_CHOICES, waitLimit.value])].sort((a, b) => a - b);
   return (
     <select
       class="pick"
       aria-label={label}
       title={label}
-      value={limit.value}
+      value={waitLimit.value}
       onChange={({ currentTarget }) => {
-        setLimit(Number(currentTarget.value));
-        ask({ limit: "" });
+        setWaitLimit(Number(currentTarget.value));
+        updateQuery({ limit: "" });
       }}
     >
       {all.map((seconds) => (
@@ -146,17 +154,17 @@ function Limit() {
 }
 
 /** The wallboard's URL, with this page's unit and wait limit. */
-function wall(): string {
-  const unit = asked.value["unit"];
-  return `${pageAddress("watch/wall")}?${new URLSearchParams({ ...(unit ? { unit } : {}), limit: String(limit.value) })}`;
+function wallUrl(): string {
+  const unit = urlQuery.value["unit"];
+  return `${pageAddress("watch/wall")}?${new URLSearchParams({ ...(unit ? { unit } : {}), limit: String(waitLimit.value) })}`;
 }
 
 /**
  * Shows the result of the supervisor's last action. A success message disappears by itself, but an error
  * stays until the supervisor dismisses it.
  */
-function News({ supervisor }: { supervisor: SupervisorState }) {
-  const news = supervisor.feedback.value;
+function FeedbackBar({ supervisor }: { supervisor: SupervisorState }) {
+  const feedback = supervisor.feedback.value;
   const since = useSignal(0);
   useSignalEffect(() => {
     if (supervisor.feedback.value) since.value = now.peek();
@@ -166,10 +174,10 @@ function News({ supervisor }: { supervisor: SupervisorState }) {
     if (isOld && supervisor.feedback.peek()?.isError === false) supervisor.feedback.value = null;
   });
   return (
-    <div role={news?.isError ? "alert" : "status"} class={`news ${news?.isError ? "bad" : ""}`}>
-      {news && (
+    <div role={feedback?.isError ? "alert" : "status"} class={`news ${feedback?.isError ? "bad" : ""}`}>
+      {feedback && (
         <>
-          <span class="grow">{news.text}</span>
+          <span class="grow">{feedback.text}</span>
           <Button
             bare
             small
@@ -183,21 +191,21 @@ function News({ supervisor }: { supervisor: SupervisorState }) {
   );
 }
 
-function Own({ supervisor }: { supervisor: SupervisorState }) {
-  const busy = supervisor.take.own.value?.busy ?? 0;
+function OwnLoad({ supervisor }: { supervisor: SupervisorState }) {
+  const busy = supervisor.takeOver.agentState.value?.busy ?? 0;
   return <span>{busy ? tWatch("status.own", { count: busy }) : tWatch("status.watch")}</span>;
 }
 
-const Waits = ({ isOld }: { isOld: boolean }) => (
+const BoardLoading = ({ isUnsupported }: { isUnsupported: boolean }) => (
   <p class="empty" role="status">
-    {tWatch(isOld ? "board.old" : "board.waits")}
+    {tWatch(isUnsupported ? "board.old" : "board.waits")}
   </p>
 );
 
-const Need = () => (
+const SupervisorRequired = () => (
   <div class="empty">
     <h2>{tWatch("need.supervisor")}</h2>
     <p>{tWatch("need.how")}</p>
-    <a {...way("watch", "inbox")}>{tWatch("seat.desk")}</a>
+    <a {...pageLink("watch", "inbox")}>{tWatch("seat.desk")}</a>
   </div>
 );

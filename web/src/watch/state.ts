@@ -4,8 +4,8 @@ import { computed, effect, signal } from "@preact/signals";
 import type { Board, Frame, Rejection } from "../api/index.ts";
 import { isolate } from "../i18n/index.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
-import { ask, asked } from "../staff/address.ts";
-import { choices, learnChoices } from "../staff/choices.ts";
+import { updateQuery, urlQuery } from "../staff/address.ts";
+import { choices, loadChoices } from "../staff/choices.ts";
 import { onErased } from "../staff/erasures.ts";
 import { type Me, now, retryStaff, StaffSocket } from "../staff/index.ts";
 import { Problem, Store, uid } from "../transport/index.ts";
@@ -13,7 +13,7 @@ import { Trends } from "./board/trend.ts";
 import { tWatch } from "./i18n.ts";
 import { MonitoredChat } from "./monitored/chat.ts";
 import type { Mode } from "./monitored/summary.ts";
-import { Take } from "./take.ts";
+import { ChatTakeOver } from "./take.ts";
 
 /** The result of the supervisor's last action. */
 export interface Feedback {
@@ -22,7 +22,7 @@ export interface Feedback {
 }
 
 export interface DialogRequest {
-  what: "hand" | "close" | "routing";
+  kind: "hand" | "close" | "routing";
   session: string;
   name: string;
   /** The last event that was shown before the dialog covered the conversation. */
@@ -44,7 +44,7 @@ export class SupervisorState {
   readonly feedback = signal<Feedback | null>(null);
   readonly dialog = signal<DialogRequest | null>(null);
   readonly trends = new Trends(store);
-  readonly take: Take;
+  readonly takeOver: ChatTakeOver;
   readonly me: string;
   /** The server's release has no board. */
   readonly isUnsupported = signal(false);
@@ -54,10 +54,10 @@ export class SupervisorState {
   /** The agent of each `follow` request, by request id. */
   private readonly followRequests = new Map<string, string>();
 
-  constructor(who: Me) {
-    this.me = who.agent;
-    this.socket = new StaffSocket(who, { store, onFrame: (frame) => this.receive(frame), onConnect: () => this.onConnect() });
-    this.take = new Take(this);
+  constructor(user: Me) {
+    this.me = user.agent;
+    this.socket = new StaffSocket(user, { store, onFrame: (frame) => this.receive(frame), onConnect: () => this.onConnect() });
+    this.takeOver = new ChatTakeOver(this);
   }
 
   start(): void {
@@ -68,10 +68,10 @@ export class SupervisorState {
     });
     this.stopErasures = onErased((session) => this.drop(session));
     for (const session of store.get<string[]>("seats") ?? []) this.monitor(session);
-    const { monitor: linked } = asked.peek();
+    const { monitor: linked } = urlQuery.peek();
     if (linked) {
       this.monitor(linked);
-      ask({ monitor: "" });
+      updateQuery({ monitor: "" });
     }
     this.socket.start();
   }
@@ -102,7 +102,7 @@ export class SupervisorState {
 
   /** Changes the mode. A followed chat becomes the supervisor's own, and stays so after a reconnect. */
   join(chat: MonitoredChat, mode: Exclude<Mode, "none">): void {
-    chat.followed = "";
+    chat.followedAgent = "";
     this.socket.adopt(chat.session);
     this.setChats(this.chats.value);
     chat.join(mode);
@@ -137,7 +137,7 @@ export class SupervisorState {
   unfollow(agent: string): void {
     this.setFollowed(this.followed.value.filter((one) => one !== agent));
     this.socket.send({ op: "unfollow", id: uid(), what: `agent:${agent}` });
-    for (const chat of this.chats.value) if (chat.followed === agent) this.drop(chat.session);
+    for (const chat of this.chats.value) if (chat.followedAgent === agent) this.drop(chat.session);
   }
 
   dismissEnded(): void {
@@ -164,10 +164,10 @@ export class SupervisorState {
   }
 
   /** Runs an action and shows its result. */
-  async report(done: string, work: () => Promise<unknown>): Promise<void> {
+  async report(successText: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work();
-      this.feedback.value = { text: done, isError: false };
+      this.feedback.value = { text: successText, isError: false };
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       this.feedback.value = { text: staffErrorText(problem.details), isError: true };
@@ -175,7 +175,7 @@ export class SupervisorState {
   }
 
   private onConnect(): void {
-    void learnChoices();
+    void loadChoices();
     this.boardRequestId = uid();
     this.socket.send({ op: "follow", id: this.boardRequestId, what: "board" });
     this.followRequests.clear();
@@ -192,32 +192,32 @@ export class SupervisorState {
     else if (followed && !this.chats.value.some(({ session }) => session === followed.session)) {
       this.setChats([
         ...this.chats.value,
-        new MonitoredChat(followed.session, { socket: this.socket, store, me: this.me, followed: followed.agent }),
+        new MonitoredChat(followed.session, { socket: this.socket, store, me: this.me, followedAgent: followed.agent }),
       ]);
     }
     if (board) this.isUnsupported.value = false;
     else if (refused && refused.id === this.boardRequestId) this.isUnsupported.value = true;
     else if (refused) this.onRejected(refused);
-    this.take.receive(frame);
+    this.takeOver.receive(frame);
   }
 
-  private onRejected(refused: Rejection): void {
-    const agent = this.followRequests.get(refused.id ?? "");
+  private onRejected(rejection: Rejection): void {
+    const agent = this.followRequests.get(rejection.id ?? "");
     if (agent) this.setFollowed(this.followed.value.filter((one) => one !== agent));
-    this.feedback.value = { text: staffErrorText(refused), isError: true };
+    this.feedback.value = { text: staffErrorText(rejection), isError: true };
   }
 
   /** An unknown queue was created after the page loaded its choices. */
   private refreshChoices({ queues }: Board): void {
     const names = new Set(choices.value?.queues.map(({ queue }) => queue));
-    if (choices.value && queues.some(({ queue }) => !names.has(queue))) void learnChoices();
+    if (choices.value && queues.some(({ queue }) => !names.has(queue))) void loadChoices();
   }
 
   /** The agent no longer has the conversation. A closed one stays visible until it is dismissed. */
   private onFollowEnded(session: string, agent: string): void {
     const chat = this.chats.value.find((one) => one.session === session);
     if (!chat || chat.summary.value.isClosed) return;
-    if (chat.followed === agent) return this.drop(session);
+    if (chat.followedAgent === agent) return this.drop(session);
     // The server has ended the participation that it started, but the supervisor has since adopted the chat.
     const { mode } = chat.summary.value;
     this.socket.rewatch(session);
@@ -235,7 +235,7 @@ export class SupervisorState {
     this.chats.value = chats;
     store.set(
       "seats",
-      chats.filter(({ followed }) => !followed).map(({ session }) => session),
+      chats.filter(({ followedAgent: followed }) => !followed).map(({ session }) => session),
     );
   }
 

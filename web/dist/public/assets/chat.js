@@ -704,7 +704,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(so,t-e)-this.responseTime)/
 ,po={visible:1500,hidden:25e3}
 ,mo={after:15e3,shortest:500,spread:2500}
 ,ho=1
-,go=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new fo(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,go=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new fo(Math.random()),this.socket=null,this.standby=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
 start(){this.stopListening=pa([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
@@ -723,7 +723,7 @@ get pingAfter(){return this.isActive?this.options.pingAfterMs??po.visible:po.hid
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
-;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeSecond(),this.options.network.turn+=1,this.second=this.createSocket()),this.schedule()
+;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeStandby(),this.options.network.turn+=1,this.standby=this.createSocket()),this.schedule()
 }
 createSocket(){let e=performance.now()
 ,{token:t,network:n,path:r}=this.options
@@ -735,15 +735,15 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeStandby(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
-onOpen(e,t){e===this.second&&(this.second=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
+onOpen(e,t){e===this.standby&&(this.standby=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
 }
-closeSecond(){this.second?.close(),this.second=null
+closeStandby(){this.standby?.close(),this.standby=null
 }
-closeSocket(){clearTimeout(this.timer),this.closeSecond();
+closeSocket(){clearTimeout(this.timer),this.closeStandby();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
@@ -893,7 +893,7 @@ var cs=3e3
 ,ls=6e4
 ,us=50
 ,ds=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
-,fs=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
+,fs=class{constructor(e,t){this.isQueued=!1,this.status=null,this.generation=0,this.load=e,this.onChange=t
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
@@ -903,28 +903,28 @@ let t=e.type===`data`?Object.keys(e.set??{}):[]
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }
-cancel(){this.turn+=1,clearTimeout(this.timer)
+cancel(){this.generation+=1,clearTimeout(this.timer)
 }
 schedule(e){this.cancel(),this.timer=setTimeout(()=>void this.read(),e)
 }
-async read(){let{turn:e}=this
+async read(){let{generation:e}=this
 ,t=await this.load().catch(()=>null)
-;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&ds(t)
+;if(e!==this.generation||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.generation))return;let n=t&&ds(t)
 ;(!t||n||this.isQueued)&&this.schedule((n?ls:cs)+Math.random()*1e3)
 }
 }
 ,ps=30
 ,ms=8e3
-,hs=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,hs=class{constructor(e){this.ownParties=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
 ;this.options=e,this.session=t,this.thread=new ns({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
-isMine(e){return e!==void 0&&this.mine.has(e)}
+isMine(e){return e!==void 0&&this.ownParties.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ms))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.ownParties.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ms))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -940,12 +940,12 @@ redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!=
 }
 apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),os(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
-addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
+addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.ownParties.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
 ;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.ownParties.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
 ;e>=ps?this.flush():this.flushTimer=setTimeout(()=>this.flush(),ps-e)
@@ -968,17 +968,17 @@ var ec=36e5
 ,rc=2e3
 ,ic=6e4
 ;function ac(e,t){return e.add(t),()=>void e.delete(t)}
-var oc=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>ac(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+var oc=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.connectionState=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateReceiptSeq=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>ac(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
 ,a=this.eventCount===e.eventList.length?this.state.events:ss(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
-;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},sc(this.listeners,void 0)
+;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.connectionState,ended:t,storageFailed:this.client.store.hasFailed},sc(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
-;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new fs(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new hs({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new as({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
+;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new fs(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new hs({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new as({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.connectionState=e,e===`connected`&&this.settle(),this.publish()
 },onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(rc)
-}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),ec),this.renew()
+}}),a.onFailure=this.publish,this.connection.start(),this.renewalTimer=setInterval(()=>this.renewToken(),ec),this.renewToken()
 }
 onEvent(e){return ac(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
@@ -1024,7 +1024,7 @@ async followUp(){let{client:e}=this
 ;return n&&t()?e.open(this.visit,n):null}
 forget(){this.client.forget(this.visit),this.transcript.dispose()
 }
-stop(){this.isStopped=!0,clearInterval(this.renewal),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
+stop(){this.isStopped=!0,clearInterval(this.renewalTimer),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
 }
 clear(){this.ended=`reset`,this.visit.token=this.step=``,this.transcript.dispose(),this.transcript.thread.outbox=[],this.transcript.clear()
 }
@@ -1035,10 +1035,10 @@ settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq
 },nc)
 }
 sendReceipt(e){let{transcript:t,party:n}=this
-;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=_s(Math.max(this.lateRead,t.storedRead),ss(t.eventList),n,t.partyMap)
-;if(!r||r.seq>e)return;this.lateRead=e;
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=_s(Math.max(this.lateReceiptSeq,t.storedRead),ss(t.eventList),n,t.partyMap)
+;if(!r||r.seq>e)return;this.lateReceiptSeq=e;
 let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
-;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
+;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateReceiptSeq=0)
 }
 pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,ic)))
 },e),Object(this.receiptTimer).unref?.()
@@ -1047,7 +1047,7 @@ findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
 ,i=_s(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
 ,a=this.state?.unread
 ;return a?.length===i.length&&i.every((e,t)=>e===a[t])?a:i}
-async renew(){let{issued:e=0,expires_at:t}=this.visit
+async renewToken(){let{issued:e=0,expires_at:t}=this.visit
 ;if(Date.now()<Math.min(e+tc,Date.parse(t)-tc))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
@@ -1094,7 +1094,7 @@ var dc=3e3
 ,pc=new WeakMap
 ,mc=new Set
 ,hc=e=>e?uc(e):``
-,gc=class{constructor(e){this.turn=0,this.options=e,this.network=new eo(e),this.call=this.network.call,this.clock=this.network.clock;
+,gc=class{constructor(e){this.generation=0,this.options=e,this.network=new eo(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
 ,n=t&&pc.get(t)
 ;n?.hasFailed||n?.reload(),this.store=n??new lc(t??`localStorage`,`holdfast.`),t&&this.store.settled&&pc.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
@@ -1114,7 +1114,7 @@ let n={...e,key:this.network.uid(),identity:t,subject:hc(t)}
 async resume({preferStored:e=!1,anyOwner:t=!1,session:n=``}={}){let r=await this.identify()
 ,{service:i}=this.options
 ,[a,o]=[this.stored,hc(r)]
-;if(this.unregister(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refresh(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
+;if(this.unregisterDevices(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refreshIdentity(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
 ;if(this.stored?.key!==a?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...a,subject:o},e)}else if(r&&a&&!e){let e=this.watch()
 ,t=await this.findSuccessor(a,r).catch(()=>null)
 ;e()||to();
@@ -1133,9 +1133,9 @@ for(let n
 e||t.set(`reset.all`,this.network.uid());
 for(let e
  of mc)e();
-this.unregister(),await t.settled
+this.unregisterDevices(),await t.settled
 }
-stop(){this.turn+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
+stop(){this.generation+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
 }
 setActive(e){this.network.isActive=e,e&&this.wake()
 }
@@ -1159,31 +1159,31 @@ async retry(e){let t=this.watch()
 ,n=0
 ,r=await ro(ao(async()=>t()?e(n++>0):to(),()=>this.network.turn++),this.options.onRetry)
 ;return t()?r:to()}
-watch(){let e=()=>`${this.turn} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
+watch(){let e=()=>`${this.generation} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
 ,t=e()
 ;return()=>e()===t}
-async identify(){let{turn:e}=this
+async identify(){let{generation:e}=this
 ;await this.store.settled;
 let t=this.watch()
 ,n=await this.options.identity?.()||void 0
-;e===this.turn&&t()||to();
+;e===this.generation&&t()||to();
 let{stored:r}=this
 ;return n&&r&&r.subject!==``&&r.subject!==hc(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
 async findSuccessor({session:e,token:t,party:n},r){let i=dc
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
-async refresh(e){try{let t=e&&await this.options.identity?.()
+async refreshIdentity(e){try{let t=e&&await this.options.identity?.()
 ;return t&&hc(t)===e?t:void 0}catch{throw new U(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
-,{turn:o}=this
+,{generation:o}=this
 ;return this.creation??=this.retry(async()=>(await this.store.settled,function(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
 ;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
 ,p={"Idempotency-Key":r}
-;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}(this.call,{...e,identity:await this.refreshIdentity(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
-;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
-unregister(){for(let e
+;return i&&a&&o.send(a),o},t=>{throw o===this.generation&&this.forget(e),t}),this.creation}
+unregisterDevices(){for(let e
  of this.store.keys(`unregister.`)){let t=()=>this.store.remove(e)
 ,n={...this.store.get(e),keepalive:!0}
 ;ro(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
@@ -1299,7 +1299,7 @@ var sd={url:!0,custom:!0,file:!0,nick:!1,read:!1}
 ,cd=({kind:e})=>sd[e]??!0
 ;function ld({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
 var ud=({at:e,sent_at:t})=>t&&t<e?t:e
-;function dd({model:e,low:t=!1,onFiles:n}){let r=e?.files
+;function dd({model:e,small:t=!1,onFiles:n}){let r=e?.files
 ,i=j(null)
 ,a=!e||!!r?.limits.value?.allowed
 ,o=j(n)
@@ -1322,7 +1322,7 @@ var fd=e=>[...e?.files??[]]
 var md=[410,413,415,422]
 ;function hd({model:e,explain:t}){let{files:n}=e
 ;return n?.uploads.value.length?G(`div`,{class:`pending files`,role:`group`,"aria-label":V(`file.pending`),children:n.uploads.value.map(n=>G(gd,{upload:n,model:e,explain:t},n.id))}):null}
-function gd({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=ui}){let s=gr(t.name)
+function gd({upload:{id:e,file:t,sentBytes:n,audience:r,error:i},model:a,explain:o=ui}){let s=gr(t.name)
 ,c=()=>a.files?.cancel(e)
 ;return G(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[G(`div`,{class:`what file`,children:[G(lu,{size:`large`}),G(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&G(q,{bare:!0,small:!0,class:`drop`,iconLabel:V(`file.cancel`,{file:s}),icon:au,onClick:c}),!i&&G(`progress`,{max:t.size||1,value:n,"aria-label":V(`file.progress`,{file:s})})]}),i?G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:o(i)}),!md.includes(i.status??0)&&G(q,{onClick:()=>a.files?.retry(e),children:V(`file.again`)}),G(q,{bare:!0,onClick:c,children:V(`talk.throwAway`)})]}):G(`span`,{class:`at`,children:t.size>0&&V(`file.sent`,{sent:ci(n),all:ci(t.size)})})]})}
 function _d({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
@@ -1538,7 +1538,7 @@ function tg(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event
 }
 var ng=120
 ,rg=80
-;function ig({model:e,events:t=e.events,Row:n=ag,fold:r=e=>e,limit:i,describe:a=em,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=j(null)
+;function ig({model:e,events:t=e.events,Row:n=ag,fold:r=e=>e,maxScrollTop:i,describe:a=em,whisper:o,author:s,original:c,customer:l,unread:u,extraRows:d=0,id:f,before:p,children:m}){let h=j(null)
 ,g=j(!0)
 ,_=j(0)
 ,v=j(0)
@@ -1599,7 +1599,7 @@ var n_=`push.${W.service}`
 ,r_=F(null)
 ;async function i_(e){e?.vapid_key&&`PushManager`in window&&(r_.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var a_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(n_),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var a_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.vapidKey=``,this.conversation=null,this.store=e,this.choice.value=e.get(n_),L(()=>{this.vapidKey=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.vapidKey&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
@@ -1608,7 +1608,7 @@ let t=this.choice.peek()
 }
 reset(){this.conversation=null,this.choice.value=this.store.get(n_),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,r_.value,this]
+async toggle(){let[e,t,{vapidKey:n}]=[this.choice.value,r_.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(sl?t?.subscribeInWindow():t?.subscribe(n))
 ;e&&this.choose({device:ua(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
@@ -1723,20 +1723,20 @@ var c0=6e4
 ,u0=({at:e})=>Q.clock.now()-Date.parse(e)<c0
 ,d0=()=>lg.value&&!$.value&&document.visibilityState===`visible`
 ,f0=()=>d0()&&(!!cl||document.hasFocus())
-,p0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
+,p0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.firstSeq=F(void 0),this.countedSeq=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Q.clock.now()
 }
 isSeen(e){return f0()||d0()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+l0)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&u0(t)
+,n=t&&t.seq>this.countedSeq&&u0(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(a0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{o0??=new AudioContext;
+;this.countedSeq=Math.max(this.countedSeq,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(a0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{o0??=new AudioContext;
 for(let[e,t]
 of[[0,660],[.12,880]])s0(o0,o0.currentTime+e,t)
 }catch{}}()
 }
-clear(){this.counted=0,this.first.value=void 0,this.show([])
+clear(){this.countedSeq=0,this.firstSeq.value=void 0,this.show([])
 }
 }
 ,m0=4
@@ -1746,15 +1746,15 @@ clear(){this.counted=0,this.first.value=void 0,this.show([])
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
-add(e){this.enqueue([...e].map(e=>({id:ua(),file:e,audience:`all`,sent:0})))
+add(e){this.enqueue([...e].map(e=>({id:ua(),file:e,audience:`all`,sentBytes:0})))
 }
-enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.check(e.file),...e}))],this.run()
+enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.checkSize(e.file),...e}))],this.run()
 }
-check({size:e}){let t=this.limits.value?.largest??1/0
+checkSize({size:e}){let t=this.limits.value?.largest??1/0
 ;return e>t?{error:{code:`file_too_large`,status:413,limit:t}}:{}}
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ua(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ua(),sentBytes:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
@@ -1766,7 +1766,7 @@ update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
-,a=e=>this.update(t,t=>({...t,sent:e}))
+,a=e=>this.update(t,t=>({...t,sentBytes:e}))
 ,o=e=>{if(i++>=m0&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
@@ -1774,41 +1774,41 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 }
 ;function _0(e,t){if(!e)return t?J(`reply.within`,{time:ea(t)}):J(`reply.soon`);let n=hi(Date.now(),e)
 ;return J(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:gi(e),time:H(e)})}
-var ev=class{constructor(){this.left=F(null)
+var ev=class{constructor(){this.secondsLeft=F(null)
 }
-count(e){this.over();
-let t=()=>{this.left.value=Q.clock.secondsUntil(e)
+start(e){this.stop();
+let t=()=>{this.secondsLeft.value=Q.clock.secondsUntil(e)
 }
 ;t(),this.timer=setInterval(t,1e3)
 }
-over(){clearInterval(this.timer),this.left.value=null
+stop(){clearInterval(this.timer),this.secondsLeft.value=null
 }
 }
 ,tv=[`customer`,`agent`,`supervisor`,`bot`]
 ,nv=6e4
-,rv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?e0.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new p0,this.idle=new ev,this.question=rd(Z,`question.${d1}`),this.wantsForm=F(!!this.question.value),this.text=rd(Z,`draft.${d1}`),this.comment=rd(Z,`draft.${d1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
+,rv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.requestState=F(``),this.connectionState=I(()=>this.requestState.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?e0.get(this.step.value):void 0),this.awaitsAnswer=I(()=>this.step.value!==``&&!this.survey.value),this.formError=F(``),this.unread=new p0,this.idle=new ev,this.question=rd(Z,`question.${d1}`),this.wantsForm=F(!!this.question.value),this.text=rd(Z,`draft.${d1}`),this.comment=rd(Z,`draft.${d1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null})(this.model.value):null),this.canReopen=I(()=>{let e=this.state.value
 ,t=!!this.service.value?.continue&&!!e&&(!!W.resume||i0(e))
 ;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&function(e,t){let n=Z.get(n0(e))
-;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||c_(s_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new p_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new a_(Z,e);
+;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.mayGetReply=I(()=>this.ended.value!==`token`&&(!!this.model.value||c_(s_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new p_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new a_(Z,e);
 let t=s_()
 ,n=c_(t)&&t?.session===W.resume?.session?null:W.resume
 ,r=W.invited??n
 ;r&&(this.name=`invited.${r.session}`),n&&!c_(s_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=s_(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
-;(i=s_(this.name)?.session)!==e&&this.elsewhere()
+;(i=s_(this.name)?.session)!==e&&this.openIfStartedElsewhere()
 });
 let{token:a}=Y.peek()
 ;Y.subscribe(e=>{let t=$.peek()
-;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
+;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.openIfStartedElsewhere(!0)),a=e.token
 }),I(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),L(()=>this.updateUnread()),L(()=>{let[e,t]=[pg.value,this.conversation.value]
-;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
+;e&&t&&!$.value&&this.connectionState.value===`connected`?this.pages.report(t,e):this.pages.stop()
 }),L(()=>{ug.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(ug.value).catch(console.error)
-}),L(()=>{this.ended.value&&this.idle.over(),this.findReply()
+}),L(()=>{this.ended.value&&this.idle.stop(),this.findReply()
 }),setInterval(()=>lg.value&&this.findReply(),nv),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
@@ -1824,58 +1824,58 @@ begin(e){this.isInvited||function(){let e=Z.get(g_)
 ;return{..._g({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(c).length&&!t?{data:c}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}(e,this.isInvited))
 }
 async openEarlier(e){return await this.enter(void 0,!0,e),this.view.value===`talk`}
-say(e){let t=this.conversation.value
-;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
+send(e){let t=this.conversation.value
+;this.unread.firstSeq.value=void 0,!t||!this.canReopen.value||this.awaitsAnswer.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
 }
-again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
+startOver(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
 ;this.leave(),f1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
-`),this.wantsForm.value=!0,this.elsewhere()
+`),this.wantsForm.value=!0,this.openIfStartedElsewhere()
 }
-reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.trouble.value=``,this.elsewhere()
+reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.formError.value=``,this.openIfStartedElsewhere()
 }
-async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
+async reopen(e,t){if(this.text.value=t,this.requestState.value)return;this.requestState.value=`connecting`;
 let n=await t0(e,t)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
-;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
+;if(this.conversation.value===e){if(this.requestState.value=``,!r)return this.startOver();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.send(t))
 }}
 async enter(e,t=!0,n=``){let r=s_(this.name)
 ,i=e??(r?.session?null:r)
 ;this.client?.stop();
-let a=o_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!d0(),onRetry:({code:e})=>this.request.value&&=e===`busy`?`busy`:`reconnecting`})
-;this.client=a,i&&(this.view.value=`starting`,this.wantsForm.value=!0,this.trouble.value=``,this.request.value=`connecting`);
+let a=o_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!d0(),onRetry:({code:e})=>this.requestState.value&&=e===`busy`?`busy`:`reconnecting`})
+;this.client=a,i&&(this.view.value=`starting`,this.wantsForm.value=!0,this.formError.value=``,this.requestState.value=`connecting`);
 try{let t=await(e?a.start(e):a.resume({preferStored:!0,anyOwner:!0,session:n}))
 ;if(!t||this.client!==a)return;i?this.pages.created(t.session,i.data?.[`customer.page`]??``):r||(this.text.value||=this.question.value),(i||!r)&&(this.question.value=``),f1(),this.open(t);
 let o=r&&!i&&Y.peek().token&&await a.resume()
 ;o&&o!==t&&this.client===a&&this.open(o)
-}catch(e){if(t&&this.client===a&&await hg(e)&&this.client===a&&(i||n))return this.enter(i??void 0,!1,n);if(this.client!==a||!i)return;i.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=i.text??``),this.trouble.value=t_(i,e),this.show(null)
+}catch(e){if(t&&this.client===a&&await hg(e)&&this.client===a&&(i||n))return this.enter(i??void 0,!1,n);if(this.client!==a||!i)return;i.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=i.text??``),this.formError.value=t_(i,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){let t=this.conversation.peek()
-;t&&t.session!==e.session&&r0(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=s_(this.name)?.email??``,this.push.follow(e),this.show(e)
+;t&&t.session!==e.session&&r0(this.name,t,e.session),e.onEvent(t=>this.onEvent(t,e)),this.email=s_(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){gt(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&(function(e){let{session:t,subscribe:n,getSnapshot:r}=e
+show(e){gt(()=>{this.idle.stop(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&(function(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=F(r())
 ,a=e=>I(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new g0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.request.value=``,this.view.value=e?`talk`:`form`
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new g0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.requestState.value=``,this.view.value=e?`talk`:`form`
 })
 }
-happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),(e.type===`message`?tv.includes(n.party(e.by)?.role??``):e.type===`notice`?cd(e):e.type===`closed`)&&this.idle.over(),od(e)!==null&&u0(e)&&f0()&&t.markRead())
+onEvent(e,t){let n=this.model.value
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.start(e.closes_at),(e.type===`message`?tv.includes(n.party(e.by)?.role??``):e.type===`notice`?cd(e):e.type===`closed`)&&this.idle.stop(),od(e)!==null&&u0(e)&&f0()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
 }
 leave(){this.conversation.value?.forget(),(e=>Z.remove(n0(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
-elsewhere(e=!1){let t=s_(this.name)
+openIfStartedElsewhere(e=!1){let t=s_(this.name)
 ;this.view.value===`form`&&(t?t.session&&p1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&l1(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
-;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
+;n&&e[0]&&(this.unread.firstSeq.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
 ,iv=F(null)
@@ -1935,7 +1935,7 @@ function ny({chat:e,service:t,hidden:n}){let r=R({})
 ;return[...r,...pv(e)&&e?.reply_by_email?i:[],...t]}(t).filter(e=>!function(e){let t=Y.value
 ;return!!t.token&&mv.includes(e.name)&&!ty([{...e,required:!0}],t)[e.name]}(e))
 ,a=e.view.value===`starting`
-,o=e.line.value===`busy`?J(`line.busy`):e.trouble.value
+,o=e.connectionState.value===`busy`?J(`line.busy`):e.formError.value
 ;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onInput:()=>e.wantsForm.value=!0,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
@@ -1947,8 +1947,8 @@ let u=Object.keys(r.value)[0]
 ,f=c.name?.trim()
 ;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>mv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!mv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[G(fu,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>G(ry,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:o?`trouble`:`unseen`,role:`alert`,children:o||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:pv(t)?`form.send`:`form.start`)})]})}
-function ry({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+}}),i.map(e=>G(ry,{field:e,error:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:o?`trouble`:`unseen`,role:`alert`,children:o||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:pv(t)?`form.send`:`form.start`)})]})}
+function ry({field:e,error:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
 ,s=rd(Z,`field.${d1}/${n}`)
 ,c=Y.value[n]
 ;return G(fu,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:hv[i],autocomplete:gv[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
@@ -1975,21 +1975,21 @@ let o=String(new FormData(a.currentTarget).get(`email`)).trim()
 var ly=F(null)
 ;function uy({chat:e,title:t,hasPreview:n}){let r=e.model.value
 ,i=e.ended.value!==``
-,a=i&&!e.asks.value
+,a=i&&!e.awaitsAnswer.value
 ,o=e.survey.value
 ,[s,c]=[e.previous.value,ly.value]
 ;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>()=>ly.value=e.default),[],import.meta.url).then(e=>e?.(),console.error);
 let l=!a||e.canReopen.value&&o!==`comment`
 ,u=!a&&r?.held.value||[]
-;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ig,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(uv,{model:r}),G(tm,{model:r}),G(mp,{model:r,id:`pending`,onEdit:t=>e.text.value=fy(e.text.value,t)}),G(hd,{model:r}),G(fv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(iy,{chat:e}),G(dy,{chat:e}),r&&o===`comment`&&G(dv,{chat:e,model:r}),r&&G(pd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(ed,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(dd,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
-}}),hasFiles:u.length>0,onSend:t=>{t&&e.say(t),r.files?.add(u),r.held.value=[]
-},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:ou,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:iu,onClick:()=>r&&cv(r,t),children:J(`menu.save`)})]})]})}
-function dy({chat:e}){let t=e.idle.left.value
-;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`busy`,children:J(`line.busy`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
+;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ig,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.firstSeq.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(uv,{model:r}),G(tm,{model:r}),G(mp,{model:r,id:`pending`,onEdit:t=>e.text.value=fy(e.text.value,t)}),G(hd,{model:r}),G(fv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(iy,{chat:e}),G(dy,{chat:e}),r&&o===`comment`&&G(dv,{chat:e,model:r}),r&&G(pd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(ed,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(dd,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
+}}),hasFiles:u.length>0,onSend:t=>{t&&e.send(t),r.files?.add(u),r.held.value=[]
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:ou,onClick:()=>e.startOver(),children:J(`menu.new`)}),G(q,{icon:iu,onClick:()=>r&&cv(r,t),children:J(`menu.save`)})]})]})}
+function dy({chat:e}){let t=e.idle.secondsLeft.value
+;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.connectionState.value!==`reconnecting`,children:J(`line.reconnecting`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.connectionState.value!==`busy`,children:J(`line.busy`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
 var fy=(e,t)=>e.trim()?`${t}
 ${e}`:t
 ;function py({chat:e,title:t,logo:n,onBack:r}){let i=e.partner.value
-,a=e.line.value
+,a=e.connectionState.value
 ;return G(`header`,{children:[r&&G(q,{bare:!0,id:`back`,iconLabel:J(`home.back`),icon:tu,onClick:r}),i?G(pu,{name:i.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:i?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":a,children:a===`connected`&&i&&!i.isAway?`${t}, ${J(`line.here`)}`:a&&a!==`reconnecting`&&a!==`busy`?J(`line.${a}`):``})]}),e.model.value&&G(my,{chat:e,title:t}),ll&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:fl,onClick:()=>X(`close`)})]})}
 function my({chat:e,title:t}){let n=R(!1)
 ,r=j(null)
@@ -2004,7 +2004,7 @@ let o=e=>()=>{n.value=!1,e()
 ;return G(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:ml,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
 }}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:iu,onClick:o(()=>i&&cv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:du,"aria-pressed":a0.value,onClick:()=>{a0.value=!a0.value
-},children:[J(`menu.sound`),a0.value?G(hl,{}):null]}),r_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:ou,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(hl,{}):null]}),e.ended.value?G(q,{bare:!0,icon:ou,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:au,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
+},children:[J(`menu.sound`),a0.value?G(hl,{}):null]}),r_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:ou,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(hl,{}):null]}),e.ended.value?G(q,{bare:!0,icon:ou,onClick:o(()=>e.startOver()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:au,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
 function hy({chat:e,service:{value:t}}){let n=W.title||ov(W.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
@@ -2023,7 +2023,7 @@ let c=s?.hasContent(t)?s.Home:void 0
 },[e])
 }let u=e.ended.value?!!c||!!(t?.resume_by_identity&&Y.value.token):!!c&&!l&&e.view.value===`form`
 ;return $.value?G(_y,{chat:e}):o?G(e2,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
-},children:[G(py,{chat:e,title:n,logo:t?.appearance?.logo,onBack:u?()=>{e.ended.value&&e.again(),e.wantsForm.value=!1
+},children:[G(py,{chat:e,title:n,logo:t?.appearance?.logo,onBack:u?()=>{e.ended.value&&e.startOver(),e.wantsForm.value=!1
 }:void 0}),r&&G(t2,{service:t}),c&&G(c,{chat:e,hasSearch:!!t?.articles,hidden:!l},`home ${e.model.value?.session}`),G(ny,{chat:e,service:t,hidden:!r||l},e.model.value?.session),G(uy,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
 var gy=F(!ll)
 ;setTimeout(()=>gy.value=!0,3e3);
@@ -2088,7 +2088,7 @@ let t=String(new FormData(e.currentTarget).get(`comment`))
 }
 ;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!r_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:a2}),l2):l2&&__.subscribe(e=>e?function(e){let[t,n]=[new rv(a2),e1.peek()]
 ;e1.subscribe(r=>{r>n&&t.reset(),fe(G(hy,{chat:t,service:a2},r),e),p2()
-}),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value})),L(()=>X(`kept`,{on:t.isKept.value}))
+}),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value})),L(()=>X(`kept`,{on:t.mayGetReply.value}))
 }(l2):fe(G(_y,{}),l2)),async function(){ll&&_c.set(`hasWidget`,!0);
 let e=Q.owner()
 ;mg(async t=>{await e,h1.check();

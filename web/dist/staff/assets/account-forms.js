@@ -1,21 +1,21 @@
-import{Br as T,Fr as e,Hn as K,Ir as rn,It as i,Jn as a,Un as o,Vn as s,Wn as c,Xn as l,Xr as u,Zr as d,at as f,br as p,dr as ee,dt as m,ei as te,er,ft as h,gr as re,ht as ie,it as g,ot as _,qn as v,rt,ti as y,vt as b,yn as x,yt as S}from"./shared.js";import{t as C}from"./defineProperty.js";var w=(e=>(e[e.Border=-1]=`Border`,e[e.Data=0]=`Data`,e[e.Function=1]=`Function`,e[e.Position=2]=`Position`,e[e.Timing=3]=`Timing`,e[e.Alignment=4]=`Alignment`,e))(w||{})
+import{Br as E,Fr as e,Gn as st,Hn as $,Ir as i,It as a,Jn as o,Un as s,Vn as c,Xr as l,Yn as u,Zn as d,Zr as f,at as p,br as m,dr as h,dt as g,ei as ee,er,ft as _,gr as ne,ht as re,it as v,ot as y,rt,ti as b,vt as x,yn as S,yt as C}from"./shared.js";import{t as w}from"./defineProperty.js";var T=(e=>(e[e.Border=-1]=`Border`,e[e.Data=0]=`Data`,e[e.Function=1]=`Function`,e[e.Position=2]=`Position`,e[e.Timing=3]=`Timing`,e[e.Alignment=4]=`Alignment`,e))(T||{})
 ,t=[0,1]
-,E=[1,0]
-,D=[2,3]
-,O=[3,2]
-,oe={L:t,M:E,Q:D,H:O}
-,se=/^\d*$/
-,ce=/^[A-Z0-9 $%*+./:-]*$/
-,k=`0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:`
-,A=1
-,j=40
-,M=3
+,D=[1,0]
+,O=[2,3]
+,k=[3,2]
+,ae={L:t,M:D,Q:O,H:k}
+,oe=/^\d*$/
+,se=/^[A-Z0-9 $%*+./:-]*$/
+,A=`0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:`
+,j=1
+,M=40
+,ce=3
 ,le=3
 ,N=40
 ,ue=10
 ,P=[[-1,7,10,15,20,26,18,20,24,30,18,20,24,26,30,22,24,28,30,28,28,28,28,30,30,26,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,10,16,26,18,24,16,18,22,22,26,30,22,22,24,24,28,28,26,26,26,26,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28],[-1,13,22,18,26,18,24,18,22,20,24,28,26,24,20,30,24,28,28,26,30,28,30,30,30,30,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,17,28,22,16,22,28,26,26,24,28,24,28,22,24,24,30,28,28,26,28,30,24,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30]]
 ,F=[[-1,1,1,1,1,1,2,2,2,2,4,4,4,4,4,6,6,6,6,7,8,8,9,9,10,12,12,12,13,14,15,16,17,18,19,19,20,21,22,24,25],[-1,1,1,1,2,2,4,4,4,5,5,5,8,9,9,10,10,11,13,14,16,17,17,18,20,21,23,25,26,28,29,31,33,35,37,38,40,43,45,47,49],[-1,1,1,2,2,4,4,6,6,8,8,8,10,12,16,12,17,16,18,21,20,23,23,25,27,29,34,34,35,38,40,43,45,48,51,53,56,59,62,65,68],[-1,1,1,2,4,4,4,5,6,8,8,11,11,16,16,18,16,19,21,25,25,25,34,30,32,35,37,40,42,45,48,51,54,57,60,63,66,70,74,77,81]]
-,de=class{constructor(e,t,n,r){if(C(this,`size`,void 0),C(this,`mask`,void 0),C(this,`modules`,[]),C(this,`types`,[]),this.version=e,this.ecc=t,e<A||e>j)throw RangeError(`Version value out of range`);if(r<-1||r>7)throw RangeError(`Mask value out of range`);this.size=e*4+17;
+,de=class{constructor(e,t,n,r){if(w(this,`size`,void 0),w(this,`mask`,void 0),w(this,`modules`,[]),w(this,`types`,[]),this.version=e,this.ecc=t,e<j||e>M)throw RangeError(`Version value out of range`);if(r<-1||r>7)throw RangeError(`Mask value out of range`);this.size=e*4+17;
 let i=Array.from({length:this.size}).fill(!1)
 ;for(let e=0
 ;e<this.size;e++)this.modules.push(i.slice()),this.types.push(i.map(()=>0));
@@ -30,7 +30,7 @@ let n=this.getPenaltyScore()
 }
 getModule(e,t){return e>=0&&e<this.size&&t>=0&&t<this.size&&this.modules[t][e]}
 drawFunctionPatterns(){for(let e=0
-;e<this.size;e++)this.setFunctionModule(6,e,e%2==0,w.Timing),this.setFunctionModule(e,6,e%2==0,w.Timing);
+;e<this.size;e++)this.setFunctionModule(6,e,e%2==0,T.Timing),this.setFunctionModule(e,6,e%2==0,T.Timing);
 this.drawFinderPattern(3,3),this.drawFinderPattern(this.size-4,3),this.drawFinderPattern(3,this.size-4);
 let e=this.getAlignmentPatternPositions()
 ,t=e.length
@@ -70,13 +70,13 @@ drawFinderPattern(e,t){for(let n=-4
 ;r<=4;r++){let i=Math.max(Math.abs(r),Math.abs(n))
 ,a=e+r
 ,o=t+n
-;a>=0&&a<this.size&&o>=0&&o<this.size&&this.setFunctionModule(a,o,i!==2&&i!==4,w.Position)
+;a>=0&&a<this.size&&o>=0&&o<this.size&&this.setFunctionModule(a,o,i!==2&&i!==4,T.Position)
 }}
 drawAlignmentPattern(e,t){for(let n=-2
 ;n<=2;n++)for(let r=-2
-;r<=2;r++)this.setFunctionModule(e+r,t+n,Math.max(Math.abs(r),Math.abs(n))!==1,w.Alignment)
+;r<=2;r++)this.setFunctionModule(e+r,t+n,Math.max(Math.abs(r),Math.abs(n))!==1,T.Alignment)
 }
-setFunctionModule(e,t,n,r=w.Function){this.modules[t][e]=n,this.types[t][e]=r
+setFunctionModule(e,t,n,r=T.Function){this.modules[t][e]=n,this.types[t][e]=r
 }
 addEccAndInterleave(e){let t=this.version
 ,n=this.ecc
@@ -135,14 +135,14 @@ getPenaltyScore(){let e=0
 ,r=0
 ,i=[0,0,0,0,0,0,0]
 ;for(let a=0
-;a<this.size;a++)this.modules[t][a]===n?++r===5?e+=M:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[t][a],r=1);
+;a<this.size;a++)this.modules[t][a]===n?++r===5?e+=ce:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[t][a],r=1);
 e+=this.finderPenaltyTerminateAndCount(n,r,i)*N
 }for(let t=0
 ;t<this.size;t++){let n=!1
 ,r=0
 ,i=[0,0,0,0,0,0,0]
 ;for(let a=0
-;a<this.size;a++)this.modules[a][t]===n?++r===5?e+=M:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[a][t],r=1);
+;a<this.size;a++)this.modules[a][t]===n?++r===5?e+=ce:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[a][t],r=1);
 e+=this.finderPenaltyTerminateAndCount(n,r,i)*N
 }for(let t=0
 ;t<this.size-1;t++)for(let n=0
@@ -183,14 +183,14 @@ function B(e){let t=[]
 ;for(let n
  of e)I(n,8,t);
 return new R(nt,e.length,t)}
-function V(e){return se.test(e)}
-function H(e){return ce.test(e)}
-function ae(e,t){let n=0
+function V(e){return oe.test(e)}
+function H(e){return se.test(e)}
+function ie(e,t){let n=0
 ;for(let r
  of e){let e=z(r.mode,t)
 ;if(r.numChars>=1<<e)return 1/0;n+=4+e+r.bitData.length
 }return n}
-function U(e){if(e<A||e>j)throw RangeError(`Version number out of range`);let t=(16*e+128)*e+64
+function U(e){if(e<j||e>M)throw RangeError(`Version number out of range`);let t=(16*e+128)*e+64
 ;if(e>=2){let n=Math.floor(e/7)+2
 ;t-=(25*n-10)*n-55,e>=7&&(t-=36)
 }return t}
@@ -204,13 +204,13 @@ function G(e,t){if(e>>>8||t>>>8)throw RangeError(`Byte out of range`);let n=0
 ;for(let r=7
 ;r>=0;r--)n=n<<1^(n>>>7)*285,n^=(t>>>r&1)*e;
 return n}
-function at(e,t,n=1,r=40,i=-1,a=!0){if(!(A<=n&&n<=r&&r<=j)||i<-1||i>7)throw RangeError(`Invalid value`);let o
+function at(e,t,n=1,r=40,i=-1,a=!0){if(!(j<=n&&n<=r&&r<=M)||i<-1||i>7)throw RangeError(`Invalid value`);let o
 ,s
 ;for(o=n;;o++){let n=W(o,t)*8
-,i=ae(e,o)
+,i=ie(e,o)
 ;if(i<=n){s=i;
 break}if(o>=r)throw RangeError(`Data too long`)}for(let e
- of[E,D,O])a&&s<=W(o,e)*8&&(t=e);
+ of[D,O,k])a&&s<=W(o,e)*8&&(t=e);
 let c=[]
 ;for(let t
  of e){I(t.mode[0],4,c),I(t.numChars,z(t.mode,o),c);
@@ -229,7 +229,7 @@ function ot(e,t=1){if(!t)return e;let{size:n}=e
 });
 for(let n=0
 ;n<t;n++)e.data.unshift(Array.from({length:r},e=>!1)),e.data.push(Array.from({length:r},e=>!1));
-let i=w.Border
+let i=T.Border
 ;e.types.forEach(e=>{for(let n=0
 ;n<t;n++)e.unshift(i),e.push(i)
 });
@@ -237,110 +237,110 @@ for(let n=0
 ;n<t;n++)e.types.unshift(Array.from({length:r},e=>i)),e.types.push(Array.from({length:r},e=>i));
 return e}
 var n={back:`Back to sign-in`,continue:`Continue`,wait:{one:`Too many attempts. Try again in a minute.`,other:`Too many attempts. Try again in {count} minutes.`},"forgot.title":`Reset your password`,"forgot.explain":`We will email you a link to choose a new password.`,"forgot.send":`Send link`,"forgot.sentTitle":`Check your email`,"forgot.sent":`If this account exists and has an email address, a link is on its way. It works for one hour. If nothing arrives, ask an admin.`,"forgot.askAdmin":`Ask an admin to reset your password. This installation does not send reset emails.`,"link.checking":`Checking your link…`,"link.invalidTitle":`This link no longer works`,"link.invalid":`The link has expired or was already used. Sign in with your password, or ask for a new link.`,"link.welcome":`Welcome, {name}`,"link.choose":`Choose a password for {name}.`,"link.replaces":`This browser is signed in as {name}. All its tabs will switch to the other account.`,"code.label":`Code`,"code.enter":`Enter the code from your authenticator app, or a recovery code.`,"code.lost":`Lost both? An admin can reset two-step verification for you.`,"code.verify":`Verify`,"code.noKey":`The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.`,"code.wrong":`The code is incorrect or was already used. Try the next one.`,"factor.title":`Two-step verification`,"factor.off":`Two-step verification is off. With it, signing in also takes a code from an app on your phone.`,"factor.on":{one:`Two-step verification is on. You have 1 recovery code left.`,other:`Two-step verification is on. You have {count} recovery codes left.`},"factor.provider":`You sign in with your company account. Set up two-step verification there.`,"factor.required":`Your admin requires two-step verification.`,"factor.add":`Set up`,"factor.replace":`Replace app`,"factor.renew":`New recovery codes`,"factor.renewExplain":`Your current recovery codes will stop working.`,"factor.remove":`Turn off`,"factor.removeExplain":`Your password alone will be enough to sign in.`,"enroll.title":`Set up your authenticator app`,"enroll.password":`Confirm your password first. When you finish, your other devices are signed out.`,"enroll.scan":`Scan this with an authenticator app on your phone.`,"enroll.qr":`QR code for your authenticator app`,"enroll.manual":`Or type this key into the app:`,"enroll.code":`6-digit code from the app`,"enroll.current":`Code from your previous app, or a recovery code`,"recovery.title":`Save your recovery codes`,"recovery.explain":`If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.`,"recovery.download":`Download`,"recovery.saved":`I have saved them`}
-,st={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Admin verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
-,q=e(n,{de:async()=>({default:st})})
-;function J(e){return e.code===`too_many_attempts`?q(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?q(`code.noKey`):e.code===`link_invalid`?q(`link.invalid`):e.code===`wrong_code`?q(`code.wrong`):_(e)}
-var Y=(e,t)=>String(e.get(t)??``)
-;function X({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){let c=u(null)
-;return d(()=>{c.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
-},[e,t]),x(`form`,{ref:c,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[x(`h1`,{children:e}),s,x(m,{text:r}),t&&x(b,{type:`submit`,primary:!0,disabled:n,children:t}),!i&&x(b,{bare:!!t,onClick:o,children:q(`back`)})]})}
-var Z=({name:e=`code`,label:t=q(`code.label`)})=>x(S,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
-;function ct({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
+,ct={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Admin verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
+,K=e(n,{de:async()=>({default:ct})})
+;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):y(e)}
+var J=(e,t)=>String(e.get(t)??``)
+;function Y({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){let c=l(null)
+;return f(()=>{c.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
+},[e,t]),S(`form`,{ref:c,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
+},children:[S(`h1`,{children:e}),s,S(g,{text:r}),t&&S(x,{type:`submit`,primary:!0,disabled:n,children:t}),!i&&S(x,{bare:!!t,onClick:o,children:K(`back`)})]})}
+var X=({name:e=`code`,label:t=K(`code.label`)})=>S(C,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
+;function lt({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
 `)}\r
 `)}`
-;return x(e,{title:q(`recovery.title`),action:q(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[x(`p`,{children:q(`recovery.explain`)}),x(`ul`,{class:`recovery-codes`,children:t.map(e=>x(`li`,{children:e},e))}),x(b,{icon:i,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:q(`recovery.download`)})]})}
-var lt=e=>s(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:o()}})
-;function ut({Form:e,credentials:t,secret:n,replaces:r,onDone:i,onClose:c}){let{busy:l,error:u,run:d}=g(J)
-,f=T(n)
-,p=T(null)
-;te(()=>{n||d(async()=>f.value=await lt(t))
+;return S(e,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[S(`p`,{children:K(`recovery.explain`)}),S(`ul`,{class:`recovery-codes`,children:t.map(e=>S(`li`,{children:e},e))}),S(x,{icon:a,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
+var ut=e=>c(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:s()}})
+;function dt({Form:e,credentials:t,secret:n,replaces:r,onDone:i,onClose:a}){let{busy:l,error:d,run:f}=v(q)
+,p=E(n)
+,m=E(null)
+;ee(()=>{n||f(async()=>p.value=await ut(t))
 },[]);
-let ee=async e=>{let n={code:Y(e,`code`),current_code:Y(e,`current`)||null}
-,r={...t,...n,secret:f.peek()?.secret??``,device:o()}
-,i=s(`POST /v1/sign-in/second-factor/enable`,{body:r})
-;v.peek()&&await a(i.then(({signed_in:e})=>e)),p.value=await i
+let h=async e=>{let n={code:J(e,`code`),current_code:J(e,`current`)||null}
+,r={...t,...n,secret:p.peek()?.secret??``,device:s()}
+,i=c(`POST /v1/sign-in/second-factor/enable`,{body:r})
+;o.peek()&&await u(i.then(({signed_in:e})=>e)),m.value=await i
 }
-,{value:m}=p
-;return m?x(ct,{Form:e,codes:m.recovery_codes,onDone:()=>i(m.signed_in)}):x(e,{title:q(`enroll.title`),action:f.value&&q(`code.verify`),disabled:l.value,error:u.value,onSubmit:e=>void d(()=>ee(e)),onClose:c,children:[x(`p`,{children:[!v.value&&q(`factor.required`),` `,q(`enroll.scan`)]}),f.value&&x(y,{children:[x(dt,{text:f.value.uri}),x(`p`,{class:`soft`,children:[q(`enroll.manual`),` `,x(`code`,{class:`setup-key`,children:f.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),x(S,{label:q(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),r&&x(Z,{name:`current`,label:q(`enroll.current`)})]})]})}
-function dt({text:e}){let{data:t,size:n}=function(e,t){let{ecc:n=`L`,boostEcc:r=!1,minVersion:i=1,maxVersion:a=40,maskPattern:o=-1,border:s=1}=t||{}
+,{value:g}=m
+;return g?S(lt,{Form:e,codes:g.recovery_codes,onDone:()=>i(g.signed_in)}):S(e,{title:K(`enroll.title`),action:p.value&&K(`code.verify`),disabled:l.value,error:d.value,onSubmit:e=>void f(()=>h(e)),onClose:a,children:[S(`p`,{children:[!o.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),p.value&&S(b,{children:[S(en,{text:p.value.uri}),S(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,S(`code`,{class:`setup-key`,children:p.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),S(C,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),r&&S(X,{name:`current`,label:K(`enroll.current`)})]})]})}
+function en({text:e}){let{data:t,size:n}=function(e,t){let{ecc:n=`L`,boostEcc:r=!1,minVersion:i=1,maxVersion:a=40,maskPattern:o=-1,border:s=1}=t||{}
 ,c=typeof e==`string`?e===``?[]:V(e)?[function(e){if(!V(e))throw RangeError(`String contains non-numeric characters`);let t=[]
 ;for(let n=0
 ;n<e.length;){let r=Math.min(e.length-n,3)
 ;I(Number.parseInt(e.substring(n,n+r),10),r*3+1,t),n+=r
 }return new R(et,e.length,t)}(e)]:H(e)?[function(e){if(!H(e))throw RangeError(`String contains unencodable characters in alphanumeric mode`);let t=[]
 ,n=0
-;for(;n+2<=e.length;n+=2){let r=k.indexOf(e.charAt(n))*45
-;r+=k.indexOf(e.charAt(n+1)),I(r,11,t)
-}return n<e.length&&I(k.indexOf(e.charAt(n)),6,t),new R(tt,e.length,t)}(e)]:[B(function(e){e=encodeURI(e);
+;for(;n+2<=e.length;n+=2){let r=A.indexOf(e.charAt(n))*45
+;r+=A.indexOf(e.charAt(n+1)),I(r,11,t)
+}return n<e.length&&I(A.indexOf(e.charAt(n)),6,t),new R(tt,e.length,t)}(e)]:[B(function(e){e=encodeURI(e);
 let t=[]
 ;for(let n=0
 ;n<e.length;n++)e.charAt(n)===`%`?(t.push(Number.parseInt(e.substring(n+1,n+3),16)),n+=2):t.push(e.charCodeAt(n));
 return t}(e))]:Array.isArray(e)?[B(e)]:void 0
-;if(!c)throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);let l=at(c,oe[n],i,a,o,r)
+;if(!c)throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);let l=at(c,ae[n],i,a,o,r)
 ,u=ot({version:l.version,maskPattern:l.mask,size:l.size,data:l.modules,types:l.types},s)
 ;return t?.invert&&(u.data=u.data.map(e=>e.map(e=>!e))),t?.onEncoded?.(u),u}(e,{border:4})
 ,r=t.flatMap((e,t)=>e.map((e,n)=>e?`M${n} ${t}h1v1h-1z`:``))
-;return x(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":q(`enroll.qr`),children:[x(`rect`,{width:n,height:n,fill:`#fff`}),x(`path`,{d:r.join(``),fill:`#000`})]})}
-var Q=8
-;function en(e){return e.code===`wrong_password`?p(`password.wrong`):e.code===`no_password`?p(`password.none`):_(e)}
-function tn(e){let t=Y(e,`new`)
-;return[...t].length<Q?p(`password.short`,{length:Q}):t===e.get(`again`)?``:p(`password.differs`)}
-function nn(){let{busy:e,error:t,run:n}=g(en)
-;return{busy:e,error:t,submit:async(e,r,i)=>{let o={current:r,new:Y(e,`new`)}
-;return t.value=tn(e)||(o.new===r?p(`password.same`):``),!t.value&&n(()=>a(s(`POST /v1/agents/me/password`,{token:i,body:o})))}}}
-var $=({agent:e})=>x(y,{children:[x(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),x(S,{label:p(`password.new`),hint:p(`password.hint`,{length:Q}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),x(S,{label:p(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
-;function r({onClose:e}){let{busy:t,error:n,submit:r}=nn()
-,i=T(!1)
-,a=async e=>{await r(e,String(e.get(`current`)??``),v.peek()?.token??``)&&(i.value=!0)
+;return S(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[S(`rect`,{width:n,height:n,fill:`#fff`}),S(`path`,{d:r.join(``),fill:`#000`})]})}
+var Z=8
+;function tn(e){return e.code===`wrong_password`?m(`password.wrong`):e.code===`no_password`?m(`password.none`):y(e)}
+function nn(e){let t=J(e,`new`)
+;return[...t].length<Z?m(`password.short`,{length:Z}):t===e.get(`again`)?``:m(`password.differs`)}
+function rn(){let{busy:e,error:t,run:n}=v(tn)
+;return{busy:e,error:t,submit:async(e,r,i)=>{let a={current:r,new:J(e,`new`)}
+;return t.value=nn(e)||(a.new===r?m(`password.same`):``),!t.value&&n(()=>u(c(`POST /v1/agents/me/password`,{token:i,body:a})))}}}
+var Q=({agent:e})=>S(b,{children:[S(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),S(C,{label:m(`password.new`),hint:m(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),S(C,{label:m(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
+;function r({onClose:e}){let{busy:t,error:n,submit:r}=rn()
+,i=E(!1)
+,a=async e=>{await r(e,String(e.get(`current`)??``),o.peek()?.token??``)&&(i.value=!0)
 }
-;return x(h,{title:p(`password.change`),action:i.value?void 0:p(`password.save`),disabled:t.value,error:n.value,onSubmit:e=>void a(e),onClose:e,children:i.value?x(`p`,{role:`status`,children:p(`password.done`)}):x(y,{children:[x(S,{label:p(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),x($,{agent:v.value?.agent??``})]})},i.value)}
-function an({credentials:e,token:t}){let{busy:n,error:r,submit:i}=nn()
-;return x(X,{title:p(`password.choose`),action:p(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:K,children:[x(`p`,{children:p(`password.temporary`)}),x($,{agent:e.agent})]})}
+;return S(_,{title:m(`password.change`),action:i.value?void 0:m(`password.save`),disabled:t.value,error:n.value,onSubmit:e=>void a(e),onClose:e,children:i.value?S(`p`,{role:`status`,children:m(`password.done`)}):S(b,{children:[S(C,{label:m(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),S(Q,{agent:o.value?.agent??``})]})},i.value)}
+function an({credentials:e,token:t}){let{busy:n,error:r,submit:i}=rn()
+;return S(Y,{title:m(`password.choose`),action:m(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:$,children:[S(`p`,{children:m(`password.temporary`)}),S(Q,{agent:e.agent})]})}
 var on=[300,700,1500,3e3]
-;function sn(){let{busy:e,error:t,run:n}=g()
-,r=T(!1)
-,i=async e=>{await s(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:ie()}}),r.value=!0
+;function sn(){let{busy:e,error:t,run:n}=v()
+,r=E(!1)
+,i=async e=>{await c(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:re()}}),r.value=!0
 }
-;return x(X,{title:q(r.value?`forgot.sentTitle`:`forgot.title`),action:r.value?void 0:q(`forgot.send`),disabled:e.value,error:t.value,onSubmit:e=>void n(()=>i(Y(e,`agent`))),onClose:K,children:[x(`p`,{role:`status`,children:q(r.value?`forgot.sent`:`forgot.explain`)}),!r.value&&x(S,{label:p(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
-var cn=()=>x(X,{title:q(`forgot.title`),onClose:K,children:x(`p`,{children:q(`forgot.askAdmin`)})})
+;return S(Y,{title:K(r.value?`forgot.sentTitle`:`forgot.title`),action:r.value?void 0:K(`forgot.send`),disabled:e.value,error:t.value,onSubmit:e=>void n(()=>i(J(e,`agent`))),onClose:$,children:[S(`p`,{role:`status`,children:K(r.value?`forgot.sent`:`forgot.explain`)}),!r.value&&S(C,{label:m(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
+var cn=()=>S(Y,{title:K(`forgot.title`),onClose:$,children:S(`p`,{children:K(`forgot.askAdmin`)})})
 ,ln=()=>history.replaceState(null,``,location.pathname)
 ;async function un(e,t){for(let n
- of on)try{return await l(e,t)}catch(e){if(!(e instanceof ee))throw e;await re(n)
-}K()
+ of on)try{return await d(e,t)}catch(e){if(!(e instanceof h))throw e;await ne(n)
+}$()
 }
-function dn({link:e}){let{data:t,problem:n}=f(()=>s(`POST /v1/sign-in/link`,{body:e}),e.key)
-,{busy:r,error:i,run:a}=g(J)
-,o=async t=>{await s(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),ln(),await un(e.account,t)
+function dn({link:e}){let{data:t,problem:n}=p(()=>c(`POST /v1/sign-in/link`,{body:e}),e.key)
+,{busy:r,error:a,run:o}=v(q)
+,s=async t=>{await c(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),ln(),await un(e.account,t)
 }
-,c=e=>{i.value=tn(e),i.value||a(()=>o(Y(e,`new`)))
+,l=e=>{a.value=nn(e),a.value||o(()=>s(J(e,`new`)))
 }
-,l=()=>{ln(),K()
+,u=()=>{ln(),$()
 }
-,{value:u}=t
-;if(!u)return x(X,{title:n.value?q(`link.invalidTitle`):p(`password.choose`),onClose:l,children:x(`p`,{role:`status`,children:q(n.value?`link.invalid`:`link.checking`)})});let d=er()
-;return x(X,{title:u.invitation?q(`link.welcome`,{name:rn(u.nick)}):q(`forgot.title`),action:p(`password.save`),disabled:r.value,error:i.value,onSubmit:c,onClose:l,children:[x(`p`,{children:q(`link.choose`,{name:e.account})}),d&&d.agent!==e.account&&x(`p`,{class:`soft`,children:q(`link.replaces`,{name:d.agent})}),x($,{agent:e.account})]})}
-function ne({onClose:e}){let t=T(null)
+,{value:d}=t
+;if(!d)return S(Y,{title:n.value?K(`link.invalidTitle`):m(`password.choose`),onClose:u,children:S(`p`,{role:`status`,children:K(n.value?`link.invalid`:`link.checking`)})});let f=er()
+;return S(Y,{title:d.invitation?K(`link.welcome`,{name:i(d.nick)}):K(`forgot.title`),action:m(`password.save`),disabled:r.value,error:a.value,onSubmit:l,onClose:u,children:[S(`p`,{children:K(`link.choose`,{name:e.account})}),f&&f.agent!==e.account&&S(`p`,{class:`soft`,children:K(`link.replaces`,{name:f.agent})}),S(Q,{agent:e.account})]})}
+function te({onClose:e}){let t=E(null)
 ,n=()=>t.value=null
 ,{value:r}=t
-;return r?r===`add`||r===`replace`?x(ir,{replaces:r===`replace`,onClose:n}):x(ar,{task:r,onClose:n}):x(rr,{onChoose:e=>t.value=e,onClose:e})}
+;return r?r===`add`||r===`replace`?S(ir,{replaces:r===`replace`,onClose:n}):S(ar,{task:r,onClose:n}):S(rr,{onChoose:e=>t.value=e,onClose:e})}
 function tr({password:e,second_factor:t,second_factor_required:n}){return e===`none`?[]:t?n?[`renew`,`replace`]:[`renew`,`replace`,`remove`]:[`add`]}
-function nr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?q(`factor.provider`):t?q(`factor.on`,{count:n}):q(`factor.off`)}
-function rr({onChoose:e,onClose:t}){let{data:n,problem:r}=f(()=>s(`GET /v1/agents/me/account`,{}),``)
+function nr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?K(`factor.provider`):t?K(`factor.on`,{count:n}):K(`factor.off`)}
+function rr({onChoose:e,onClose:t}){let{data:n,problem:r}=p(()=>c(`GET /v1/agents/me/account`,{}),``)
 ,{value:i}=n
-;return x(h,{title:q(`factor.title`),error:r.value?rt(r.value):``,onClose:t,children:[x(`p`,{role:`status`,children:i&&nr(i)}),i&&x(`div`,{class:`factor-tasks`,children:tr(i).map(t=>x(b,{primary:t===`add`,onClick:()=>e(t),children:q(`factor.${t}`)},t))})]},!i)}
-function ir({replaces:e,onClose:t}){let{busy:n,error:r,run:i}=g(e=>e.code===`sign_in_failed`?p(`password.wrong`):J(e))
-,a=T(null)
-,o=async e=>{let t={agent:v.peek()?.agent??``,password:e}
-;a.value={credentials:t,secret:await lt(t)}
+;return S(_,{title:K(`factor.title`),error:r.value?rt(r.value):``,onClose:t,children:[S(`p`,{role:`status`,children:i&&nr(i)}),i&&S(`div`,{class:`factor-tasks`,children:tr(i).map(t=>S(x,{primary:t===`add`,onClick:()=>e(t),children:K(`factor.${t}`)},t))})]},!i)}
+function ir({replaces:e,onClose:t}){let{busy:n,error:r,run:i}=v(e=>e.code===`sign_in_failed`?m(`password.wrong`):q(e))
+,a=E(null)
+,s=async e=>{let t={agent:o.peek()?.agent??``,password:e}
+;a.value={credentials:t,secret:await ut(t)}
 }
-;return a.value?x(ut,{Form:h,...a.value,replaces:e,onDone:t,onClose:t}):x(h,{title:q(`enroll.title`),action:q(`continue`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o(Y(e,`password`))),onClose:t,children:[x(`p`,{children:q(`enroll.password`)}),x(S,{label:p(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
-function ar({task:e,onClose:t}){let{busy:n,error:r,run:i}=g(J)
-,a=T(null)
-,o=async n=>{if(e===`remove`)return s(`POST /v1/agents/me/second-factor/remove`,{body:n}).then(t);a.value=(await s(`POST /v1/agents/me/second-factor/recovery-codes`,{body:n})).recovery_codes
+;return a.value?S(dt,{Form:_,...a.value,replaces:e,onDone:t,onClose:t}):S(_,{title:K(`enroll.title`),action:K(`continue`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>s(J(e,`password`))),onClose:t,children:[S(`p`,{children:K(`enroll.password`)}),S(C,{label:m(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
+function ar({task:e,onClose:t}){let{busy:n,error:r,run:i}=v(q)
+,a=E(null)
+,o=async n=>{if(e===`remove`)return c(`POST /v1/agents/me/second-factor/remove`,{body:n}).then(t);a.value=(await c(`POST /v1/agents/me/second-factor/recovery-codes`,{body:n})).recovery_codes
 }
-;return a.value?x(ct,{Form:h,codes:a.value,onDone:t}):x(h,{title:q(`factor.title`),action:q(`factor.${e}`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o({code:Y(e,`code`)})),onClose:t,children:[x(`p`,{children:[q(`factor.${e}Explain`),` `,q(`code.enter`)]}),x(Z,{})]})}
-function or({step:e}){switch(e.kind){case`forgot`:return e.byEmail?x(sn,{}):x(cn,{});case`link`:return x(dn,{link:e.link});case`code`:return x(sr,{credentials:e.credentials});case`temporary`:return x(an,{credentials:e.credentials,token:e.token});case`setup`:return x(ut,{Form:X,credentials:e.credentials,onDone:t=>c(t,e.credentials.password),onClose:K})}}
-function sr({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=g(J)
-;return x(X,{title:q(`factor.title`),action:q(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>l(e,t,Y(n,`code`))),onClose:K,children:[x(`p`,{children:q(`code.enter`)}),x(Z,{}),x(`p`,{class:`soft`,children:q(`code.lost`)})]})}
-export{r as PasswordDialog,ne as SecondFactorDialog,or as Step};
+;return a.value?S(lt,{Form:_,codes:a.value,onDone:t}):S(_,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o({code:J(e,`code`)})),onClose:t,children:[S(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),S(X,{})]})}
+function or({step:e}){switch(e.kind){case`forgot`:return e.byEmail?S(sn,{}):S(cn,{});case`link`:return S(dn,{link:e.link});case`code`:return S(sr,{credentials:e.credentials});case`temporary`:return S(an,{credentials:e.credentials,token:e.token});case`setup`:return S(dt,{Form:Y,credentials:e.credentials,onDone:t=>st(t,e.credentials.password),onClose:$})}}
+function sr({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=v(q)
+;return S(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>d(e,t,J(n,`code`))),onClose:$,children:[S(`p`,{children:K(`code.enter`)}),S(X,{}),S(`p`,{class:`soft`,children:K(`code.lost`)})]})}
+export{r as PasswordDialog,te as SecondFactorDialog,or as Step};

@@ -1,4 +1,4 @@
-import{Br as e,Vn as p,Yn as n,at as f,ft as d,it as u,rt as o,ti as s,vt as c,yn as l}from"./shared.js";import{a}from"./words.js";import{i,r,t}from"./LinkResult.js";function m({agent:p}){let n=e(!1)
+import{Br as e,Vn as p,Xn as n,at as f,ft as d,it as u,rt as o,ti as s,vt as c,yn as l}from"./shared.js";import{a}from"./words.js";import{i,r,t}from"./LinkResult.js";function m({agent:p}){let n=e(!1)
 ;return l(s,{children:[l(c,{small:!0,onClick:()=>n.value=!0,children:i(`account.title`)}),n.value&&l(h,{agent:p,onClose:()=>n.value=!1})]})}
 function h({agent:s,onClose:m}){let h=f(()=>p(`GET /v1/admin/agents/{agent}/account`,{path:{agent:s}}),s)
 ,{busy:g,error:_,run:v}=u(a)

@@ -1,4 +1,4 @@
-import{Br as e,ti as d,yn as s,yt as v}from"./shared.js";import{ct as p}from"./channels.js";import{M as m,S,_,l,ot as c,q as u,t,ut as f}from"./words.js";import{i}from"./catalog.js";import{a}from"./Link.js";import{t as h}from"./Tile.js";import{t as g}from"./NewEntry.js";import{n,r,t as y}from"./providers.js";async function b(e,d,s,v){let p=c({kind:s},`service`,v?.name)
+import{Br as e,ti as d,yn as s,yt as v}from"./shared.js";import{ct as p}from"./channels.js";import{A as m,S,_,l,ot as c,q as u,t,ut as f}from"./words.js";import{i}from"./catalog.js";import{a}from"./Link.js";import{t as h}from"./Tile.js";import{t as g}from"./NewEntry.js";import{n,r,t as y}from"./providers.js";async function b(e,d,s,v){let p=c({kind:s},`service`,v?.name)
 ;return v&&!u(v.values.async)&&e.put(v,{...v.values,async:!0}),s===`email`?{...p,since:`${new Date().toISOString().slice(0,16)}:00Z`}:(d(`messaging`).length>0||m.data.peek()?.public_url?.startsWith(`https:`)||e.put({section:`messaging`,name:``,version:_.peek()},{}),p)}
 function x(){let m=a()
 ,_=i(`service`,`messaging`)

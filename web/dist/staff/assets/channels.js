@@ -1,9 +1,9 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./actions-ActionLine.js`,`./shared.js`,`./shared.css`,`./talk.js`,`./macros.js`,`./talk.css`,`./RunDetails.js`,`./runs.js`,`./Values.js`,`./Values.css`,`./cards-Card.js`,`./Card.css`]))=>i.map(i=>d[i])
-;import{$t as e,Br as o,Bt as l,Ct as p,D as i,Dr as a,Dt as t,En as s,Er as c,Fr as n,Gn as u,Ir as d,Jr as f,Jt as r,Kn as m,Kr as h,Mt as g,Nt as _,Ot as v,Pn as ee,Pr as y,Qr as te,R as ne,Tn as re,Tr as ie,Tt as ae,U as oe,Vn as b,Vt as se,Wr as x,Xr as S,Yn as ce,Yr as le,Z as ue,Zr as de,_n as et,_r as C,at as w,br as on,cn as T,dr,dt,ei as E,en,fr as at,ft as D,gn as ot,it,jr as ct,jt as O,kr as lt,kt as ut,nn,nt,pr as tn,qr as rt,ri,sr,ti as k,tt,vt as N,wn as j,wr as sn,yn as M,yt as cn,z as ln}from"./shared.js";import{A,I as un,P as dn,R as er,S as tr,U as nr,_ as rr,b as ir,c as ar,g as or,i as an,j as cr,m as lr,o as ur,p as st,v as ei,x as ti,y as ni,z as rn}from"./talk.js";var ii=new Map([[`whatsapp`,e],[`twilio`,T],[`smpp`,T],[`sms`,T],[`email`,r],[`telegram`,en],[`instagram`,t]])
-,ai=e=>ii.get(e)??ae
-;function oi({channel:e,...t}){let n=e?ai(j(e)?.kind??e):et
+;import{$t as e,Br as o,Bt as l,Ct as f,D as i,Dr as a,Dt as t,En as s,Er as c,Fr as n,Ir as u,Jr as d,Jt as r,Kn as p,Kr as m,Mt as h,Nt as g,Ot as _,Pn as v,Pr as y,Qr as ee,R as te,Tn as ne,Tr as re,Tt as ie,U as ae,Vn as b,Vt as oe,Wr as x,X as se,Xn as ce,Xr as S,Yr as C,Zr as le,_n as ue,_r as w,at,br as et,cn as T,dr,dt,ei as E,en,fr as ot,ft as D,gn as de,it,jr as st,jt as O,kr as ct,kt as lt,nn,nt,pr as rt,qn as tn,qr as ut,ri,sr,ti as k,tt,vt as N,wn as j,wr as sn,yn as M,yt as cn,z as ln}from"./shared.js";import{A,I as un,P as dn,R as er,S as tr,U as nr,_ as rr,b as ir,c as ar,g as or,i as an,j as cr,m as lr,o as ur,p as on,v as ei,x as ti,y as ni,z as rn}from"./talk.js";var ii=new Map([[`whatsapp`,e],[`twilio`,T],[`smpp`,T],[`sms`,T],[`email`,r],[`telegram`,en],[`instagram`,t]])
+,ai=e=>ii.get(e)??ie
+;function oi({channel:e,...t}){let n=e?ai(j(e)?.kind??e):ue
 ;return M(n,{...t})}
-function si({channel:e,bare:t}){if(!e)return null;let n=re(e)
+function si({channel:e,bare:t}){if(!e)return null;let n=ne(e)
 ;return M(`span`,{class:`channel-badge`,title:n,children:[!t&&M(oi,{channel:e,size:`small`}),M(`span`,{class:`cut`,dir:`auto`,children:n})]})}
 var ci=`customer.subject`
 ,P=`system.cc`
@@ -20,7 +20,7 @@ var ci=`customer.subject`
 ;function ra({channel:e,data:t,children:n}){let r=e?.kind===`email`?e.address:``
 ,i=t[P]
 ,a=e?.forwarded_from??t[`system.continues`]
-;return M(`div`,{class:`channel-status email-header`,children:[r&&M(`span`,{class:`cut`,children:R(`email.to`,{address:d(na(r))})}),a&&M(`a`,{href:oe({open:a}),children:R(`email.source`)}),t[`system.forwarded_to`]&&M(`a`,{href:oe({open:t[`system.forwarded_to`]}),children:R(`email.copy`)}),ta(r)&&M(`span`,{class:`caution`,children:R(`email.unverified`)}),n,i&&!e?.cc&&M(`span`,{class:`caution cut`,title:i,children:R(`email.cc`,{addresses:d(i)})})]})}
+;return M(`div`,{class:`channel-status email-header`,children:[r&&M(`span`,{class:`cut`,children:R(`email.to`,{address:u(na(r))})}),a&&M(`a`,{href:ae({open:a}),children:R(`email.source`)}),t[`system.forwarded_to`]&&M(`a`,{href:ae({open:t[`system.forwarded_to`]}),children:R(`email.copy`)}),ta(r)&&M(`span`,{class:`caution`,children:R(`email.unverified`)}),n,i&&!e?.cc&&M(`span`,{class:`caution cut`,title:i,children:R(`email.cc`,{addresses:u(i)})})]})}
 var z=e=>e.filter(e=>e?.trim()).join(`
 `)
 ;function B(e,t,n){let r=t?.items[0]
@@ -43,22 +43,22 @@ var ua=/[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖ
 ,eo=e=>Intl.Segmenter?Array.from(new Intl.Segmenter().segment(e),({segment:e})=>e):[...e]
 ,H=e=>e===`twilio`||e===`smpp`
 ;function to({obstacle:e,onTemplate:t}){let n=e===`optedOut`
-;return M(`div`,{class:`channel-notice`,role:`status`,children:[M(n?ot:O,{}),M(`p`,{children:n?R(`closed.optedOut`):M(k,{children:[M(`b`,{children:R(`closed.${e}`)}),` `,R(t?`closed.useTemplate`:`closed.wait`)]})}),!n&&t&&M(N,{small:!0,onClick:t,children:R(`template.choose`)})]})}
+;return M(`div`,{class:`channel-notice`,role:`status`,children:[M(n?de:O,{}),M(`p`,{children:n?R(`closed.optedOut`):M(k,{children:[M(`b`,{children:R(`closed.${e}`)}),` `,R(t?`closed.useTemplate`:`closed.wait`)]})}),!n&&t&&M(N,{small:!0,onClick:t,children:R(`template.choose`)})]})}
 function no({channel:e,text:t,content:n}){let{window:r,quota:i,kind:a,capabilities:o}=e
 ,s=V(t,a)
 ,l=r?.closes_at
 ,u=l&&function(e,t){let n=Math.floor((Date.parse(e)-t)/6e4)
-;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,ue.value)
+;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,se.value)
 ;return M(`p`,{class:`channel-status`,children:[l&&u&&M(`span`,{class:u.unit===`minutes`?`running-out`:``,title:c(l),children:R(`window.${u.unit}`,{count:u.count})}),i&&M(`span`,{class:i.left<=1?`running-out`:``,children:R(`window.quota`,i)}),H(a)&&M(ro,{text:(o&&B(s,n,o)?.text)??s})]})}
-function ro({text:e}){if(!e.trim())return null;let{segments:t,forcesUcs2:n}=function(e){let t=e.normalize(`NFC`)
+function ro({text:e}){if(!e.trim())return null;let{segments:t,ucs2Character:n}=function(e){let t=e.normalize(`NFC`)
 ,n=[...t].find(e=>!ua.test(e)&&!da.test(e))
 ,[r,i]=n?[70,67]:[160,153]
 ,a=e=>e.length+(n?0:[...e].filter(e=>da.test(e)).length)
-;if(a(t)<=r)return{segments:1,forcesUcs2:n};let[o,s]=[1,0]
+;if(a(t)<=r)return{segments:1,ucs2Character:n};let[o,s]=[1,0]
 ;for(let e
  of eo(t).flatMap(e=>a(e)>i?[...e]:[e]))s+a(e)>i&&([o,s]=[o+1,0]),s+=a(e);
-return{segments:o,forcesUcs2:n}}(e.trim())
-;return M(k,{children:[M(`span`,{children:R(`sms.segments`,{count:t})}),n&&M(`span`,{children:R(`sms.ucs2`,{character:d(function(e){let t=`U+${(e.codePointAt(0)??0).toString(16).toUpperCase().padStart(4,`0`)}`
+return{segments:o,ucs2Character:n}}(e.trim())
+;return M(k,{children:[M(`span`,{children:R(`sms.segments`,{count:t})}),n&&M(`span`,{children:R(`sms.ucs2`,{character:u(function(e){let t=`U+${(e.codePointAt(0)??0).toString(16).toUpperCase().padStart(4,`0`)}`
 ;return/[\p{C}\p{Z}\p{M}]/u.test(e)?t:`${e} (${t})`}(n))})})]})}
 function io({channel:e,text:t,content:n,hasFile:r}){let{capabilities:i,kind:a}=e
 ,o=V(t,a)
@@ -76,24 +76,24 @@ var lo=e=>({template:String(e.get(`template`)),values:e.getAll(`value`).map(Stri
 ,r=e.find(e=>e.key===t.value)??e[0]
 ;if(!r)return null;let i=e=>`${r.key} ${e}`
 ,s=r.values.map((e,t)=>n.value[i(t)]??e)
-;return M(k,{children:[M(cn,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${C(e.key)} (${a(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),s.map((e,t)=>M(cn,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),M(`figure`,{class:`channel-preview`,children:[M(`figcaption`,{children:R(`template.preview`)}),M(`p`,{dir:`auto`,children:so(r.text,s)})]})]})}
+;return M(k,{children:[M(cn,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${w(e.key)} (${a(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),s.map((e,t)=>M(cn,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),M(`figure`,{class:`channel-preview`,children:[M(`figcaption`,{children:R(`template.preview`)}),M(`p`,{dir:`auto`,children:so(r.text,s)})]})]})}
 function es({templates:e,onSend:t,onClose:n}){return M(D,{title:R(`template.title`),action:R(`template.send`),onSubmit:e=>{t(lo(e)),n()
 },onClose:n,children:M(uo,{templates:e})})}
 var ts=[1,7,30,90,365]
 ,ns=7
 ;function rs({session:e,name:t,isOnChannel:n,revision:r}){let i={session:e}
-,a=w(()=>b(`GET /v1/sessions/{session}/block`,{path:i}),e,r)
+,a=at(()=>b(`GET /v1/sessions/{session}/block`,{path:i}),e,r)
 ,s=o(!1)
-,{busy:l,error:u,run:f}=it()
-,m=e=>f(async()=>{let t=await e()
+,{busy:l,error:d,run:p}=it()
+,m=e=>p(async()=>{let t=await e()
 ;a.cancel(),a.data.value=t,s.value=!1
 })
-,h=e=>()=>{u.value=``,s.value=e
+,h=e=>()=>{d.value=``,s.value=e
 }
 ,g=e=>m(()=>ce(`PUT /v1/sessions/{session}/block`,{path:i,body:{for:`${e.get(`days`)}d`}}))
 ,_=()=>m(()=>ce(`DELETE /v1/sessions/{session}/block`,{path:i}))
 ;if(!a.data.value)return null;let{until:v}=a.data.value
-;return M(k,{children:[M(`div`,{class:v?`block-control blocked`:`block-control`,children:[v&&M(`span`,{class:`grow`,title:c(v),children:R(`block.until`,{time:sn(v)})}),M(N,{small:!0,...v?{}:{bare:!0,icon:p},onClick:v?_:h(!0),children:R(v?`block.lift`:`block.open`)})]}),s.value?M(D,{title:R(`block.title`,{name:d(t)}),action:R(`block.open`),disabled:l.value,error:u.value,onSubmit:g,onClose:h(!1),children:[M(`p`,{children:R(n?`block.channel`:`block.web`)}),M(is,{})]}):M(dt,{text:u.value})]})}
+;return M(k,{children:[M(`div`,{class:v?`block-control blocked`:`block-control`,children:[v&&M(`span`,{class:`grow`,title:c(v),children:R(`block.until`,{time:sn(v)})}),M(N,{small:!0,...v?{}:{bare:!0,icon:f},onClick:v?_:h(!0),children:R(v?`block.lift`:`block.open`)})]}),s.value?M(D,{title:R(`block.title`,{name:u(t)}),action:R(`block.open`),disabled:l.value,error:d.value,onSubmit:g,onClose:h(!1),children:[M(`p`,{children:R(n?`block.channel`:`block.web`)}),M(is,{})]}):M(dt,{text:d.value})]})}
 function is(){let e=o(String(ns))
 ;return M(cn,{name:`days`,label:R(`block.for`),value:e.value,choices:ts.map(e=>({value:String(e),label:R(`block.days`,{count:e})})),onChange:({currentTarget:t})=>e.value=t.value})}
 var U=({channel:e},{identifiers:t})=>t.find(({kind:t,scope:n})=>t===`channel`&&n===e)?.value
@@ -103,15 +103,15 @@ var U=({channel:e},{identifiers:t})=>t.find(({kind:t,scope:n})=>t===`channel`&&n
 ;return U(e,t)??(n.find(({verified:e})=>e)??n[0])?.value??``}
 var W=({kind:e})=>e===`whatsapp`||H(e)
 ,cs=(e,t)=>e.find(({channel:e})=>e===t.channel)??e.find(e=>W(e)&&ss(e,t))??e.find(e=>U(e,t))??e.find(W)??e[0]
-;function ls({recipient:e,onOpen:t}){return os(s.value?.channels,e).length===0?null:M(N,{small:!0,icon:ae,onClick:()=>t(e),children:R(`new.title`)})}
+;function ls({recipient:e,onOpen:t}){return os(s.value?.channels,e).length===0?null:M(N,{small:!0,icon:ie,onClick:()=>t(e),children:R(`new.title`)})}
 function us(e,{from:t,to:n}){if(t>=n)return[];let r=(e.codePointAt(t-1)??0)>65535
 ;return[{start:[...e.slice(0,t)].length-Number(r),end:[...e.slice(0,n)].length}]}
 function ds(e,t){let n=[]
 ;for(let r=e.indexOf(t)
 ;r>=0;r=e.indexOf(t,r+1))n.push(r);
 return n}
-var ec=h(0)
-,tc=e=>e instanceof ne&&(m.value||u.value)
+var ec=m(0)
+,tc=e=>e instanceof te&&(tn.value||p.value)
 ;function nc(e,t=``){let n=getSelection()
 ;if(!n?.rangeCount)return null;let r=n.getRangeAt(0)
 ,i=[...e?.querySelectorAll(`.message .text`)??[]].find(e=>e.contains(r.commonAncestorContainer))
@@ -124,7 +124,7 @@ async function rc(e,{versions:t,field:n},r){let i=n?{field:n}:{}
 ;await b(`POST /v1/sessions/{session}/messages/{seq}/redact`,{path:o,body:a.length?{...i,ranges:a}:i}),e.showRedaction({...i,of:n,ranges:a}),ec.value+=1
 }}
 function ic({model:e,message:t,onClose:n}){let{versions:r,text:i,selected:a}=t
-,s=te()
+,s=ee()
 ,c=S(null)
 ,l=o(function(e,t){if(!t?.text)return{from:0,to:0};let{before:n,text:r}=t
 ,i=ds(n+r,r).length-1
@@ -132,13 +132,13 @@ function ic({model:e,message:t,onClose:n}){let{versions:r,text:i,selected:a}=t
 ;return a===void 0?{from:0,to:0}:{from:a,to:a+r.length}}(i,a))
 ,{busy:u,error:d,run:f}=it()
 ,p=i.replaceAll(`\r`,` `)
-;de(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
+;le(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
 },[]);
 let m=({currentTarget:e})=>{l.value={from:e.selectionStart,to:e.selectionEnd}
 }
 ,h=e.events.value.some(e=>e.type===`data`&&e.set[`system.forwarded_to`])
 ,g=us(i,l.value)
-;return M(D,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(g.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>rc(e,t,g).then(n)),onClose:n,children:[M(`div`,{class:`labelled`,children:[M(`label`,{class:`label`,for:s,children:R(`redact.select`)}),M(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),M(`div`,{class:`labelled`,children:[M(`span`,{class:`label`,children:R(`redact.result`)}),M(`p`,{class:`redacted-preview`,dir:`auto`,children:tn(i,g)})]}),r.length>1&&!t.field&&M(`p`,{children:R(`redact.versions`)}),h&&M(`p`,{children:R(`redact.forwarded`)}),M(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
+;return M(D,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(g.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>rc(e,t,g).then(n)),onClose:n,children:[M(`div`,{class:`labelled`,children:[M(`label`,{class:`label`,for:s,children:R(`redact.select`)}),M(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),M(`div`,{class:`labelled`,children:[M(`span`,{class:`label`,children:R(`redact.result`)}),M(`p`,{class:`redacted-preview`,dir:`auto`,children:rt(i,g)})]}),r.length>1&&!t.field&&M(`p`,{children:R(`redact.versions`)}),h&&M(`p`,{children:R(`redact.forwarded`)}),M(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
 function ac(e,{edits:t=[],caption:n,file:r}={}){let i=(t,n)=>n?{versions:[e.seq],text:n,field:t}:null
 ;return e.type===`message`||e.type===`note`?{versions:[e.seq,...t],text:e.text}:n?{versions:t,text:n}:e.type===`consult_requested`?i(`note`,e.note):e.type===`attachment_pending`?r?{versions:[...e.name?[e.seq]:[],r.seq],text:r.name,field:`name`}:i(`name`,e.name):e.type===`notice`?e.kind===`url`?i(`url`,e.url):e.kind===`file`?i(`name`,e.name):null:null}
 function oc({model:e}){let t=o(null)
@@ -159,8 +159,8 @@ let a=G(n.value)
 ,c=a!==``&&!i.data.value&&!i.problem.value
 ,l=S(``)
 ;return a&&!(c&&l.current)&&(l.current=`${o?.seq} ${s?.n}`),E(()=>(a&&i.load(),()=>i.cancel()),[i,a,l.current]),c?void 0:i.data.value}
-var uc=e=>rt(()=>x(()=>(function(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
-;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null})(e,ue.value)),[e]).value
+var uc=e=>ut(()=>x(()=>(function(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
+;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null})(e,se.value)),[e]).value
 ;function dc(e){let t=new Map
 ,n=new Map
 ,r=(e,t)=>n.set(e,{...n.get(e),...t})
@@ -218,7 +218,7 @@ var ol=[`referral_title`,`referral_text`,`referral_ref`,`intent`,`group`,`referr
 ,cl=[`joined`,`left`,`away`,`back`,`idle_alert`,`closed`]
 ,ll=[ci,lr]
 ;function ul(e,t){if(Y(t).peek().isEmail&&!function(e){return e.type===`data`?!ll.some(t=>t in e.set||e.removed?.includes(t)):!cl.includes(e.type)&&(e.type!==`notice`||e.kind!==`nick`)}(e))return null;switch(e.type){case`message_deleted`:return R(`message.unsent`);case`attachment_pending`:return e.name||R(`file.unnamed`);case`data`:{if(e.set[`system.forwarded_to`])return R(`email.forwarded`);if(sl.some(t=>t in e.set||e.removed?.includes(t)))return null;let t=ol.flatMap(t=>e.set[`system.${t}`]??[]).slice(0,2)
-;return t.length>0?R(`event.entry`,{entry:t.map(d).join(` · `)}):void 0}case`opt_out_changed`:return R(e.opted_out?`event.optedOut`:`event.optedIn`);case`delivery_recorded`:{let n=t.events.peek().find(t=>t.type===`delivery_target_added`&&t.target===e.target)
+;return t.length>0?R(`event.entry`,{entry:t.map(u).join(` · `)}):void 0}case`opt_out_changed`:return R(e.opted_out?`event.optedOut`:`event.optedIn`);case`delivery_recorded`:{let n=t.events.peek().find(t=>t.type===`delivery_target_added`&&t.target===e.target)
 ;return n?.type!==`delivery_target_added`||n.kind!==`email`?null:e.outcome===`sent`?R(`event.emailed`):e.outcome===`retrying`?R(`event.emailDelayed`):e.reason===`unreachable`?R(`event.emailBounced`):e.outcome===`failed`?R(`event.emailFailed`):null}case`attachment_failed`:case`delivery_status`:case`delivery_target_added`:case`delivery_target_removed`:case`message_edited`:case`message_redacted`:case`reaction`:case`resend_requested`:case`superseded`:return null;default:e.type
 }}
 var dl=new Map([[`whatsapp`,`WhatsApp`],[`messenger`,`Messenger`],[`instagram`,`Instagram`],[`x`,`X`]])
@@ -229,7 +229,7 @@ var eu=16
 ;function tu(e,t){let n=`${e} ${t}`
 ,r=Z.get(n)??an(e,t).finally(()=>Z.delete(n))
 ;return Z.set(n,r),r}
-async function nu(e,t){let n=e.files?.through||(m.peek()?``:e.session)
+async function nu(e,t){let n=e.files?.through||(tn.peek()?``:e.session)
 ;for(let r=e
 ,i=0
 ;i<eu;i+=1){let[e]=r.events.peek()
@@ -242,7 +242,7 @@ function ru({model:e,seq:t}){let{bySeq:n,amendments:r}=Y(e).value
 ,a=i?.type===`attachment_pending`?r.get(t)?.file??i:i
 ,o=e.party(i?.by)
 ;return M(`blockquote`,{class:`quote`,children:[M(`span`,{class:`unseen`,children:[R(`quote.label`),` `]}),o?.nick&&M(`b`,{children:dn(o)}),M(`span`,{class:`cut`,dir:`auto`,children:(a&&(A(a)??ul(a,e)))??R(`quote.missing`)})]})}
-function iu({model:e,id:t}){let{data:n}=w(()=>nu(e,t),`${e.session} ${t}`)
+function iu({model:e,id:t}){let{data:n}=at(()=>nu(e,t),`${e.session} ${t}`)
 ;return M(ru,{...n.value??{model:e,seq:0}})}
 var au=/^Email from (\S+)( \(not verified\))?\n\n/
 ,ou=6e4
@@ -272,7 +272,7 @@ function td(e,t){let n=Q(e)
 ,a=i[`customer.subject`]??``
 ;return cu(e,t)?{...r,subject:a,to:I(i[F]),cc:I(i[P])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
 function nd({event:e,failure:t}){let n=t&&(`file.failed.${t}`in L?t:`unavailable`)
-;return M(k,{children:[M(`p`,{class:`row`,children:[M(se,{size:`large`}),M(`span`,{class:`cut`,dir:`auto`,children:e.name||R(`file.unnamed`)}),e.bytes!==void 0&&M(`span`,{class:`soft`,children:ct(e.bytes)})]}),M(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:R(n?`file.failed.${n}`:`file.pending`)})]})}
+;return M(k,{children:[M(`p`,{class:`row`,children:[M(oe,{size:`large`}),M(`span`,{class:`cut`,dir:`auto`,children:e.name||R(`file.unnamed`)}),e.bytes!==void 0&&M(`span`,{class:`soft`,children:st(e.bytes)})]}),M(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:R(n?`file.failed.${n}`:`file.pending`)})]})}
 function rd({model:e,seq:t,name:n}){let r=o(``)
 ,i=o(!1)
 ,a=S(null)
@@ -284,18 +284,18 @@ function rd({model:e,seq:t,name:n}){let r=o(``)
 var id=e=>cr(e)!==e.text
 ,ad=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
 ;function od({isUnfolded:e}){return M(N,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:R(e.value?`email.fold`:`email.unfold`)})}
-var sd={sending:O,retrying:O,sent:v,delivered:ut,read:ut,skipped:g,failed:ot}
+var sd={sending:O,retrying:O,sent:_,delivered:lt,read:lt,skipped:h,failed:de}
 ;function cd({delivery:e,lacksReceipts:t,hasSendDelay:n,onResend:r,onCancel:i}){let{status:a,reached:o,reason:s,code:c,duplicated:l,fallback:u,isBlocked:d}=e
 ,f=sd[a]
 ,p=a===`sent`&&t
 ,m=a===`failed`
 ,h=s&&`reason.${s}`in L?R(`reason.${s}`):``
-;return M(k,{children:[u&&M(`span`,{children:R(`status.fallback`)}),l&&o&&M(`span`,{children:[M(_,{size:`small`}),` `,R(`status.duplicated`)]}),m&&o&&o!==`sent`&&M(`span`,{children:R(`status.${o}`)}),M(`span`,{class:`delivery ${a}`,title:p?R(`status.final`):c&&R(`status.code`,{code:c}),children:[M(f,{size:`small`}),` `,R(`status.${a}`),h&&`${a===`retrying`?`.`:`:`} ${h}`,p&&M(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),m&&r&&M(N,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||d||n&&a===`sending`)&&i&&M(N,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
+;return M(k,{children:[u&&M(`span`,{children:R(`status.fallback`)}),l&&o&&M(`span`,{children:[M(g,{size:`small`}),` `,R(`status.duplicated`)]}),m&&o&&o!==`sent`&&M(`span`,{children:R(`status.${o}`)}),M(`span`,{class:`delivery ${a}`,title:p?R(`status.final`):c&&R(`status.code`,{code:c}),children:[M(f,{size:`small`}),` `,R(`status.${a}`),h&&`${a===`retrying`?`.`:`:`} ${h}`,p&&M(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),m&&r&&M(N,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||d||n&&a===`sending`)&&i&&M(N,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
 var ld=tt(async()=>(await y(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
 ;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)).ActionLine)
 ,$=ri({})
 ;function ud({card:e,...t}){let{row:n,model:r}=t
-,i=le($)
+,i=C($)
 ,a=e?.isUnfolded??{value:!1}
 ;if(n.kind===`line`&&n.folded)return M(ef,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return M(ld,{model:r,event:n.event});let o=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
 ;if(!(`event`in n)||n.kind===`line`&&!o&&!(i.onRedact&&ac(n.event)))return M(ir,{...t});let{event:s}=n
@@ -310,22 +310,22 @@ var ld=tt(async()=>(await y(async()=>{let{ActionLine:e}=await import(`./actions-
 ;if(e?.isReplaced)return M(`div`,{class:`entry`,children:_});let v=[`entry`,m?`inbound`:`outbound`,g&&`on-channel`,f.isRetracted&&`retracted`]
 ;return M(`div`,{class:v.filter(Boolean).join(` `),"data-status":p?.status,children:[`reply_to`in s&&s.reply_to!==void 0&&M(ru,{model:r,seq:s.reply_to}),`reply_to_id`in s&&s.reply_to_id&&M(iu,{model:r,id:s.reply_to_id}),M(`div`,{class:`entry-row`,children:[h?M(nf,{file:h,model:r,isGone:f.isGone===!0}):o?M(af,{event:s,model:r,amendment:f}):e?.body||M(ir,{...t,row:a.value?function(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
 ;return{...e,event:n}}(n):n}),i.onQuote&&g&&!d&&M(N,{bare:!0,small:!0,class:`entry-action`,icon:nn,iconLabel:R(`message.reply`),onClick:()=>i.onQuote?.(s.seq)}),i.canWrite&&!u&&!f.isRetracted&&s.type===`message`&&r.isMine(s.by)&&M(cf,{event:s,model:r}),i.onRedact&&M(sf,{event:s,amendment:f,isUnfolded:a.value,onRedact:i.onRedact})]}),f.caption&&M(rf,{text:f.caption}),_,!e&&M(`div`,{class:`entry-notes`,children:[M(of,{event:s,amendment:f}),M(dd,{model:r,seq:s.seq})]})]})}
-function dd({model:e,seq:t}){let n=le($)
+function dd({model:e,seq:t}){let n=C($)
 ,r=Y(e).value.deliveries.get(t)
 ;return r?M(cd,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>tf(e,`resend`,t):void 0,onCancel:n.canWrite?()=>tf(e,`retract`,t):void 0}):null}
-function ef({rows:e,...t}){return M(`details`,{class:`events`,children:[M(`summary`,{children:on(`event.folded`,{count:e.length})}),e.map(e=>M(ud,{...t,row:e},e.key))]})}
+function ef({rows:e,...t}){return M(`details`,{class:`events`,children:[M(`summary`,{children:et(`event.folded`,{count:e.length})}),e.map(e=>M(ud,{...t,row:e},e.key))]})}
 function tf(e,t,n){if(!(e instanceof ln))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
 ;r&&r.state!==`refused`||(r&&e.withdraw(r),e.thread.post({op:t,seq:n}))
 }
 function nf({file:e,model:t,isGone:n}){return M(tr,{event:e,model:t,isGone:n,isStaff:!0,author:X(e,t),whisper:ei(e,t),children:!n&&e.mime.startsWith(`audio/`)&&M(rd,{model:t,seq:e.seq,name:e.name})})}
 function rf({text:e}){return M(`div`,{class:`entry-row`,children:M(`div`,{class:`message theirs customer`,children:M(`div`,{class:`what`,children:M(`p`,{class:`text`,dir:`auto`,children:M(un,{text:e})})})})})}
-function af({event:e,model:t,amendment:n}){return M(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[M(`div`,{class:`what`,children:e.type===`attachment_pending`?M(k,{children:[M(`p`,{class:`author`,children:X(e,t)}),M(nd,{event:e,failure:n.failure})]}):M(`p`,{class:`text soft`,children:R(`message.unsent`)})}),M(`span`,{class:`at`,children:M(`time`,{dateTime:e.at,title:c(e.at),children:lt(e.at)})})]})}
-function of({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return M(k,{children:[[...t??[]].map(([e,t])=>M(`span`,{class:`reaction`,children:[M(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&M(`span`,{children:R(`message.edited`)}),r&&M(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&M(`span`,{children:R(`message.template`,{name:C(e.template.key)})})]})}
+function af({event:e,model:t,amendment:n}){return M(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[M(`div`,{class:`what`,children:e.type===`attachment_pending`?M(k,{children:[M(`p`,{class:`author`,children:X(e,t)}),M(nd,{event:e,failure:n.failure})]}):M(`p`,{class:`text soft`,children:R(`message.unsent`)})}),M(`span`,{class:`at`,children:M(`time`,{dateTime:e.at,title:c(e.at),children:ct(e.at)})})]})}
+function of({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return M(k,{children:[[...t??[]].map(([e,t])=>M(`span`,{class:`reaction`,children:[M(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&M(`span`,{children:R(`message.edited`)}),r&&M(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&M(`span`,{children:R(`message.template`,{name:w(e.template.key)})})]})}
 function sf({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=ac(e,t)
 ;return i?M(N,{bare:!0,small:!0,class:`entry-action`,icon:l,iconLabel:R(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:nc(t.closest(`.entry`),n?``:ad(e))})}):null}
 function cf({event:e,model:t}){let n=o(!1)
 ,r=o(0)
-,i=ee(Y(t).peek().service)?.retract_within_s??0
+,i=v(Y(t).peek().service)?.retract_within_s??0
 ,a=Date.parse(e.at)+i*1e3
 ,s=i>0&&r.value!==a?a-sr.now():0
 ;return E(()=>{let e=s>0?setTimeout(()=>r.value=a,s):void 0
@@ -355,7 +355,7 @@ var tp=2e3
 ,o=setTimeout(()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)&&void i.load(),tp)
 ;return i.load(),()=>{clearTimeout(o),a(),i.cancel()
 }},[e,t,r?.seq,i]),n}
-function ip({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:d(t.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``)})
+function ip({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:u(t.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``)})
 ;return ti(Y(t).peek().events,{model:t,describe:e=>e.type===`attachment_pending`?e.name??``:null}).filter(({kind:e})=>e!==`day`).map(e=>({...e,key:`${t.session}.${e.key}`,linked:{model:t,label:n}}))}
 var ap=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
 ,op=e=>e?.kind===`line`&&ap.includes(e.event.type)
@@ -363,16 +363,16 @@ var ap=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`t
 ;return{Card:e}},__vite__mapDeps([10,1,2,3,4,5,11]),import.meta.url)).Card)
 ;function cp({model:e,describe:t=ar,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
 ,{channel:u}=Y(e).value
-,d=rt(()=>x(()=>Y(e).value.events),[e])
-,p=f((e,n)=>{let r=ul(e,n)
+,f=ut(()=>x(()=>Y(e).value.events),[e])
+,p=d((e,n)=>{let r=ul(e,n)
 ;return r===void 0?t(e,n):r},[t])
-,{data:m}=w(async()=>u?K(l):null,`${l} ${u}`)
+,{data:m}=at(async()=>u?K(l):null,`${l} ${u}`)
 ,h=m.value?.capabilities!=null&&!m.value.receipts
 ,g=m.value?.kind===`email`
 ,_=rp(e,s)
 ,v=o(null)
-,ee=tc(e)?t=>v.value={model:e,message:t}:void 0
-;return M($.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:h,hasSendDelay:g,onRedact:ee},children:[M(ni,{...c,model:e,events:d,Row:up,fold:t=>function(e){let t=[]
+,y=tc(e)?t=>v.value={model:e,message:t}:void 0
+;return M($.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:h,hasSendDelay:g,onRedact:y},children:[M(ni,{...c,model:e,events:f,Row:up,fold:t=>function(e){let t=[]
 ;for(let n
  of e){let r=t.at(-1)
 ;op(r)&&op(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
@@ -387,20 +387,20 @@ var ap=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`t
 ;return t?`event`in t?t.event.at:r(e+1):``}
 ,i=n.map((e,t)=>({row:e,at:r(t)})).sort((e,t)=>Date.parse(e.at)-Date.parse(t.at))
 ;return i.flatMap(({row:e,at:t},n)=>{let r=i[n-1]
-,a=!r||ie(r.at,t)!==0
+,a=!r||re(r.at,t)!==0
 ,{linked:o}=e
 ,s=o&&!a&&r.row.linked?.model===o.model?{...e,linked:{...o,label:``}}:e
-;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}(t,_.value),e)),limit:lp,describe:p,author:X,whisper:(e,t)=>ei(e.event,t),original:rr}),v.value&&M(ic,{...v.value,onClose:()=>v.value=null})]})}
+;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}(t,_.value),e)),maxScrollTop:lp,describe:p,author:X,whisper:(e,t)=>ei(e.event,t),original:rr}),v.value&&M(ic,{...v.value,onClose:()=>v.value=null})]})}
 function lp(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
 ;if(t?.matches(`.email-card:not(.sent)`))return e.scrollTop+t.getBoundingClientRect().top-e.getBoundingClientRect().top-8}
 function up(e){let{linked:t,parts:n}=e.row
-,{prefersText:r}=le($)
+,{prefersText:r}=C($)
 ,{model:i}=t??e
 ,a=n?M(sp,{...e,model:i,parts:n}):M(ud,{...e,model:i})
 ;return t?M(`div`,{class:`linked-entry`,children:[t.label&&M(`p`,{class:`small-text soft`,children:t.label}),M($.Provider,{value:{prefersText:r},children:a})]}):a}
-function dp({frame:e}){return e.template?R(`message.template`,{name:C(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
+function dp({frame:e}){return e.template?R(`message.template`,{name:w(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
 var em=`system.sample`
-,tm=h(!1)
+,tm=m(!1)
 ,nm=e=>e.some(e=>e.type===`created`&&em in e.data||e.type===`data`&&em in e.set)
 ,rm=20
 ,im=5
@@ -409,7 +409,7 @@ var em=`system.sample`
 ;function sm(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
 ,n=dc(e).events.filter(A)
 ,r=n.filter(e=>t.some(({party:t})=>t===e.by))
-,i=st(e)
+,i=on(e)
 ,a=r.find(e=>!(`answer`in e&&e.answer))??(i&&n[0])
 ,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0)
 ,s=o.find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
@@ -422,6 +422,6 @@ async function cm(e,t){let n=[]
 ;if(n.push(...t.events),!t.more||sm(n).text)break;i=t.next
 }return sm(n)}
 var lm=[]
-;function um(e,t){let n=(lm.length<am?Promise.resolve():lm.shift()??Promise.resolve()).then(()=>at(()=>cm(e,t))).catch(()=>null)
+;function um(e,t){let n=(lm.length<am?Promise.resolve():lm.shift()??Promise.resolve()).then(()=>ot(()=>cm(e,t))).catch(()=>null)
 ;return lm.push(n),n}
 export{di as $,cs as A,to as B,K as C,ec as D,oc as E,es as F,V as G,io as H,uo as I,R as J,B as K,lo as L,os as M,W as N,ls as O,rs as P,li as Q,co as R,G as S,lc as T,ro as U,no as V,H as W,ui as X,L as Y,P as Z,du as _,cp as a,ta as at,X as b,ud as c,ai as ct,od as d,ci as et,id as f,td as g,Q as h,tm as i,ea as it,as as j,ss as k,$ as l,ed as m,sm as n,I as nt,dp as o,si as ot,au as p,ra as q,nm as r,na as rt,rp as s,oi as st,um as t,F as tt,dd as u,cu as v,uc as w,Y as x,ru as y,oo as z};

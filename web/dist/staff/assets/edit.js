@@ -1,4 +1,4 @@
-import{Q as e,Y as t,Z as n,ot as r}from"./words.js";import{E as i,S as a,_,b,k as c,v,w as u,x,y}from"./templates.js";function p(e,t){let n=v(t)
+import{$ as e,Y as t,Z as n,ot as r}from"./words.js";import{E as i,S as a,_,b,k as c,v,w as u,x,y}from"./templates.js";function p(e,t){let n=v(t)
 ;for(let r=2
 ;u(e,n)>=0;r+=1)n=`${v(t)}-${r}`;
 return{step:n,...t}}
@@ -33,4 +33,4 @@ function d(e,t,n){let r=e[t]?.next
 ;return a.with(t,{...e[t],next:i(a[t+1])})}
 function S(e,t,n){if(v(e[t]??{})!==`bot`)return e;let r=a(e,t,`solved`)
 ;return e[r.to]?h(e,r,p(e,n),n):e}
-export{l as a,f as c,p as i,m as l,d as n,o,h as r,s,S as t};
+export{l as a,m as c,s as i,p as l,d as n,o,h as r,f as s,S as t};

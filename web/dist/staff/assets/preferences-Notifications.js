@@ -1,4 +1,4 @@
-import{Br as e,Vn as f,Yn as m,at as h,dr as i,ft as p,ht as o,it as s,rt as c,ti as l,yn as u,yt as d}from"./shared.js";import{t}from"./i18n3.js";import{a,n,r,t as g}from"./push.js";var _=[1,2,3,4,5,6,7]
+import{Br as e,Vn as f,Xn as m,at as h,dr as i,ft as p,ht as o,it as s,rt as c,ti as l,yn as u,yt as d}from"./shared.js";import{t}from"./i18n3.js";import{a,n,r,t as g}from"./push.js";var _=[1,2,3,4,5,6,7]
 ,v=e=>new Date(2024,0,e).toLocaleDateString(o(),{weekday:`short`})
 ,y=({label:e,...f})=>u(`label`,{class:`row`,children:[u(`input`,{type:`checkbox`,...f}),` `,e]})
 ;function b({onClose:e}){let{data:m,problem:i}=h(()=>f(`GET /v1/agents/me/notifications`,{}),``)

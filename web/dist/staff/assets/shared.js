@@ -738,7 +738,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(ts,t-e)-this.responseTime)/
 ,os={visible:1500,hidden:25e3}
 ,ss={after:15e3,shortest:500,spread:2500}
 ,cs=1
-,ls=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new as(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,ls=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new as(Math.random()),this.socket=null,this.standby=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
 start(){this.stopListening=function(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
@@ -761,7 +761,7 @@ get pingAfter(){return this.isActive?this.options.pingAfterMs??os.visible:os.hid
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
-;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeSecond(),this.options.network.turn+=1,this.second=this.createSocket()),this.schedule()
+;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeStandby(),this.options.network.turn+=1,this.standby=this.createSocket()),this.schedule()
 }
 createSocket(){let e=performance.now()
 ,{token:t,network:n,path:r}=this.options
@@ -773,15 +773,15 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeStandby(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
-onOpen(e,t){e===this.second&&(this.second=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
+onOpen(e,t){e===this.standby&&(this.standby=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
 }
-closeSecond(){this.second?.close(),this.second=null
+closeStandby(){this.standby?.close(),this.standby=null
 }
-closeSocket(){clearTimeout(this.timer),this.closeSecond();
+closeSocket(){clearTimeout(this.timer),this.closeStandby();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
@@ -892,16 +892,16 @@ changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 ,hs=30
 ,gs=8e3
-,_s=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,_s=class{constructor(e){this.ownParties=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
 ;this.options=e,this.session=t,this.thread=new ms({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
-isMine(e){return e!==void 0&&this.mine.has(e)}
+isMine(e){return e!==void 0&&this.ownParties.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),gs))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.ownParties.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),gs))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -917,12 +917,12 @@ redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!=
 }
 apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),co(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
-addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
+addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.ownParties.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
 ;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.ownParties.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
 ;e>=hs?this.flush():this.flushTimer=setTimeout(()=>this.flush(),hs-e)
@@ -1371,10 +1371,10 @@ let n=e.value?.providers??[]
 ,r=_l.value
 ,i=r&&(r===`sign_out_unconfirmed`?p0(`unconfirmed`):n_({code:r}))
 ,a=Q(ev,{onForgot:async()=>{nl.value={kind:`forgot`,byEmail:!!(await i0().catch(()=>e.peek()))?.password_reset}
-},isMain:n.length===0,onTrouble:e=>t.value={text:e}})
+},isMain:n.length===0,onError:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
 ;return Q(S,{children:[Q(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Q(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Q(mh,{primary:r===0,onClick:async()=>t.value=m0(await o0(e)),children:p0(`continue`,{title:n})},e)),n.length>0&&!o&&Q(`p`,{class:`or soft`,children:p0(`or`)}),o?Q(`details`,{children:[Q(`summary`,{class:`soft`,children:p0(`admins`)}),a]}):a]})}
-function ev({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+function ev({isMain:e,onForgot:t,onError:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
@@ -1390,15 +1390,15 @@ var tv=4
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
-add(e){this.enqueue([...e].map(e=>({id:U(),file:e,audience:`all`,sent:0})))
+add(e){this.enqueue([...e].map(e=>({id:U(),file:e,audience:`all`,sentBytes:0})))
 }
-enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.check(e.file),...e}))],this.run()
+enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.checkSize(e.file),...e}))],this.run()
 }
-check({size:e}){let t=this.limits.value?.largest??1/0
+checkSize({size:e}){let t=this.limits.value?.largest??1/0
 ;return e>t?{error:{code:`file_too_large`,status:413,limit:t}}:{}}
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sentBytes:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
@@ -1410,7 +1410,7 @@ update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
-,a=e=>this.update(t,t=>({...t,sent:e}))
+,a=e=>this.update(t,t=>({...t,sentBytes:e}))
 ,o=e=>{if(i++>=tv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
@@ -1506,9 +1506,9 @@ globalThis.addEventListener?.(`focus`,()=>Date.now()-hv>=uv&&ay());
 var oy={before:18e5,retry:6e4}
 ,sy=1e3
 ,cy=2**31-1
-,ly=class{constructor(e,t){this.state=L(`connecting`),this.models=L(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=X.done,this.socket=this.createSocket()
+,ly=class{constructor(e,t){this.state=L(`connecting`),this.models=L(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.user=e,this.tokenChangesAtConnect=X.done,this.socket=this.createSocket()
 }
-createSocket(){return new ls({network:rc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=X.done,J.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
+createSocket(){return new ls({network:rc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=X.done,J.value?.token??this.user.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
 },onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:sy})}
@@ -1543,7 +1543,7 @@ for(let{thread:e}
 of this.models.value.values())e.connected();
 this.options.onConnect?.()
 }
-receive(e){e.token&&J.value?.agent===this.who.agent&&(lu({...J.value,...e.token}),this.scheduleRenewal());
+receive(e){e.token&&J.value?.agent===this.user.agent&&(lu({...J.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
 ;if(t&&e.refused?.code===`session_erased`)ey(t);
@@ -1583,7 +1583,7 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 }
 ;return at(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function fy({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function fy({label:e,icon:t,showsLabel:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=ut()
 ,f=i??`menu-${d}`
 ,p=dy()
@@ -1627,7 +1627,7 @@ var r2=50
 ,s=({label:e})=>+!gy(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
 var a2=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>gy(e)===gy(t)))
-;function o2({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ut()
+;function o2({name:e,label:t,choices:n,text:r,onText:i,hint:a,error:o,onChoose:s,emptyText:c}){let l=ut()
 ,u=R(!1)
 ,{anchor:d,box:f}=dy({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
@@ -1692,7 +1692,7 @@ let e=setInterval(()=>td.peek()||ud(),f2)
 ;return()=>clearInterval(e)},[t]),_2(()=>t?[e.trim()]:[],n,t)}
 function t4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
 ,o=_2(()=>a.value===null?[]:[a.value.trim()],i)
-;return Q(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Q(o2,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+;return Q(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Q(o2,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,emptyText:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
 var n4=[30,60,120,300,600,1800]
@@ -1724,4 +1724,4 @@ function h4(){let[e=``]=p4.keys(``)
 ,t=p4.get(e)??``
 ;return p4.clear(``),t}
 var g4=`_preview`
-;export{r1 as $,q as $n,it as $r,ip as $t,ly as A,ud as An,ca as Ar,om as At,h0 as B,sf as Bn,R as Br,gp as Bt,i2 as C,af as Cn,eo as Cr,ph as Ct,fy as D,ld as Dn,da as Dr,cp as Dt,gy as E,Z as En,ha as Er,fm as Et,ny as F,fd as Fn,pi as Fr,np as Ft,o1 as G,gl as Gn,sr as Gr,ah as Gt,m1 as H,au as Hn,sn as Hr,gf as Ht,ty as I,of as In,fi as Ir,mm as It,i1 as J,ou as Jn,ct as Jr,lp as Jt,p1 as K,hl as Kn,L as Kr,_f as Kt,gv as L,tf as Ln,z as Lr,sh as Lt,ry as M,dd as Mn,ra as Mr,hm as Mt,ay as N,md as Nn,ia as Nr,em as Nt,my as O,uf as On,to as Or,hp as Ot,ey as P,hd as Pn,B as Pr,hf as Pt,e1 as Q,uu as Qn,ut as Qr,uh as Qt,cv as R,nf as Rn,hi as Rr,lh as Rt,o2 as S,nd as Sn,ma as Sr,ih as St,n2 as T,ef as Tn,ga as Tr,gm as Tt,l1 as U,nu as Un,an as Ur,pm as Ut,h1 as V,Y as Vn,si as Vr,th as Vt,c1 as W,iu as Wn,nr as Wr,dp as Wt,__ as X,ru as Xn,ot as Xr,pp as Xt,h_ as Y,tu as Yn,lt as Yr,fh as Yt,m_ as Z,mu as Zn,at as Zr,rm as Zt,e4 as _,op as _n,H as _r,gh as _t,d4 as a,cm as an,el as ar,a_ as at,c2 as b,rf as bn,V as br,um as bt,c4 as c,ap as cn,ac as cr,e_ as ct,o4 as d,fp as dn,W as dr,lg as dt,P as ei,sp as en,cl as er,n1 as et,s4 as f,ch as fn,_o as fr,cg as ft,g2 as g,rh as gn,so as gr,rg as gt,m2 as h,mp as hn,U as hr,og as ht,f4 as i,e as ii,rp as in,_c as ir,o_ as it,dv as j,lf as jn,oa as jr,nm as jt,dy as k,td as kn,pa as kr,tm as kt,n4 as l,nh as ln,tc as lr,_g as lt,h2 as m,_m as mn,oo as mr,sg as mt,m4 as n,t as ni,dh as nn,gc as nr,i_ as nt,l4 as o,am as on,cc as or,n_ as ot,t4 as p,lm as pn,lo as pr,ug as pt,g_ as q,J as qn,st as qr,sm as qt,h4 as r,n as ri,im as rn,hc as rr,r_ as rt,u4 as s,tp as sn,ic as sr,gg as st,g4 as t,S as ti,dm as tn,mc as tr,s_ as tt,a4 as u,oh as un,G as ur,mg as ut,_2 as v,pf as vn,ao as vr,mh as vt,a2 as w,gd as wn,no as wr,eh as wt,u2 as x,pd as xn,fa as xr,up as xt,l2 as y,Q as yn,io as yr,hh as yt,iv as z,cf as zn,ei as zr,_p as zt};
+;export{r1 as $,q as $n,it as $r,ip as $t,ly as A,td as An,ca as Ar,om as At,h0 as B,sf as Bn,R as Br,gp as Bt,a2 as C,af as Cn,eo as Cr,ph as Ct,fy as D,ld as Dn,da as Dr,cp as Dt,gy as E,Z as En,ha as Er,fm as Et,ny as F,fd as Fn,pi as Fr,np as Ft,p1 as G,iu as Gn,sr as Gr,ah as Gt,m1 as H,au as Hn,sn as Hr,gf as Ht,ty as I,of as In,fi as Ir,mm as It,i1 as J,J as Jn,ct as Jr,lp as Jt,o1 as K,gl as Kn,L as Kr,_f as Kt,gv as L,tf as Ln,z as Lr,sh as Lt,ry as M,lf as Mn,ra as Mr,hm as Mt,ay as N,dd as Nn,ia as Nr,em as Nt,my as O,md as On,to as Or,hp as Ot,ey as P,hd as Pn,B as Pr,hf as Pt,__ as Q,mu as Qn,ut as Qr,uh as Qt,cv as R,nf as Rn,hi as Rr,lh as Rt,o2 as S,nd as Sn,ma as Sr,ih as St,n2 as T,ef as Tn,ga as Tr,gm as Tt,l1 as U,nu as Un,an as Ur,pm as Ut,h1 as V,Y as Vn,si as Vr,th as Vt,c1 as W,uu as Wn,nr as Wr,dp as Wt,m_ as X,tu as Xn,ot as Xr,pp as Xt,h_ as Y,ou as Yn,lt as Yr,fh as Yt,e1 as Z,ru as Zn,at as Zr,rm as Zt,e4 as _,op as _n,H as _r,gh as _t,d4 as a,cm as an,el as ar,a_ as at,l2 as b,rf as bn,V as br,um as bt,c4 as c,ap as cn,ac as cr,e_ as ct,a4 as d,fp as dn,W as dr,lg as dt,P as ei,sp as en,cl as er,n1 as et,s4 as f,ch as fn,_o as fr,cg as ft,g2 as g,rh as gn,so as gr,rg as gt,m2 as h,mp as hn,U as hr,og as ht,f4 as i,e as ii,rp as in,hc as ir,o_ as it,dv as j,ud as jn,oa as jr,nm as jt,dy as k,uf as kn,pa as kr,tm as kt,n4 as l,nh as ln,tc as lr,_g as lt,h2 as m,_m as mn,oo as mr,sg as mt,m4 as n,t as ni,dh as nn,mc as nr,i_ as nt,l4 as o,am as on,cc as or,n_ as ot,t4 as p,lm as pn,lo as pr,ug as pt,g_ as q,hl as qn,st as qr,sm as qt,h4 as r,n as ri,im as rn,_c as rr,r_ as rt,u4 as s,tp as sn,ic as sr,gg as st,g4 as t,S as ti,dm as tn,gc as tr,s_ as tt,o4 as u,oh as un,G as ur,mg as ut,_2 as v,pf as vn,ao as vr,mh as vt,i2 as w,gd as wn,no as wr,eh as wt,c2 as x,pd as xn,fa as xr,up as xt,u2 as y,Q as yn,io as yr,hh as yt,iv as z,cf as zn,ei as zr,_p as zt};

@@ -1,5 +1,5 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./parts-NewTag.js`,`./shared.js`,`./shared.css`]))=>i.map(i=>d[i])
-;import{Ar as f,At as et,Br as L,Bt as tn,C as i,Cr as a,D as o,Er as s,Gn as c,Ir as l,It as u,Kn as d,Kr as e,Ln as p,Mn as m,Mt as h,Nn as g,Nr as _,Ot as v,Pr as y,R,Rn as x,Tr as ee,Ut as S,Vn as C,Vt as w,Wr as te,Xr as T,Xt as ne,Zr as E,_r as re,_t as D,bn as ie,br as O,ei as k,ii,jr as A,jt as oe,kr as j,kt as se,lr,mn as le,qn as ue,qr as M,rn,ti as N,tt as t,un,ur,vt as P,w as rt,wr as it,wt as at,xn as F,yn as I,yt as ot,zn as st}from"./shared.js";import{i as ct}from"./macros.js";function lt({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+;import{Ar as f,At as et,Br as L,Bt as tn,C as i,Cr as a,D as o,Er as s,Ir as c,It as l,Jn as u,Kn as d,Kr as e,Ln as p,Mt as m,Nn as h,Nr as g,On as _,Ot as v,Pr as y,R,Rn as x,Tr as ee,Ut as S,Vn as C,Vt as w,Wr as te,Xr as T,Xt as ne,Zr as E,_r as re,_t as D,bn as ie,br as O,ei as k,ii,jr as A,jt as oe,kr as j,kt as se,lr,mn as le,qn as ue,qr as M,rn,ti as N,tt as t,un,ur,vt as P,w as rt,wr as it,wt as at,xn as F,yn as I,yt as ot,zn as st}from"./shared.js";import{i as ct}from"./macros.js";function lt({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
 function ut(e,{picked:t=[],values:n={}}){let r=lt(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
@@ -89,7 +89,7 @@ var K=e=>typeof e==`string`?e:e.children.map(K).join(``)+([`p`,`li`,`pre`].inclu
 ;return n?a?I(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
 ;t.length&&q(()=>n({picked:t}))(e)
-},children:[c(e=>I(`label`,{class:`reply`,children:[I(`input`,{type:`checkbox`,name:`picked`,value:e.id}),I(nt,{item:e})]},e.id)),I(P,{type:`submit`,primary:!0,children:o||_(`write.send`)})]}):I(`div`,{class:`rich`,children:c(e=>I(`button`,{type:`button`,class:`reply`,onClick:q(()=>n({picked:[e.id??``]})),children:[I(nt,{item:e}),I(rn,{mirror:!0})]},e.id))}):I(N,{children:c(e=>I(dr,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+},children:[c(e=>I(`label`,{class:`reply`,children:[I(`input`,{type:`checkbox`,name:`picked`,value:e.id}),I(nt,{item:e})]},e.id)),I(P,{type:`submit`,primary:!0,children:o||g(`write.send`)})]}):I(`div`,{class:`rich`,children:c(e=>I(`button`,{type:`button`,class:`reply`,onClick:q(()=>n({picked:[e.id??``]})),children:[I(nt,{item:e}),I(rn,{mirror:!0})]},e.id))}):I(N,{children:c(e=>I(dr,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
 var nt=({item:{title:e,text:t}})=>I(`span`,{class:`grow`,dir:`auto`,children:[I(`b`,{children:e}),t&&I(`span`,{class:`soft`,children:t})]})
 ;function dr({item:e,isPicked:t}){return I(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&I(v,{size:`small`}),e.title]})}
 var q=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
@@ -110,7 +110,7 @@ var ai={email:`email`,phone:`tel`,date:`date`}
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
 ;Object.keys(r).length&&q(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>I(ot,{name:e,label:t,hint:n??(i?void 0:_(`form.optional`)),required:i,type:ai[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:oi[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:_(`form.choose`)},e)),I(P,{type:`submit`,primary:!0,children:i||_(`write.send`)})]}):I(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>I(`div`,{children:[I(`dt`,{dir:`auto`,children:n}),I(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ei,media:ei}
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>I(ot,{name:e,label:t,hint:n??(i?void 0:g(`form.optional`)),required:i,type:ai[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:oi[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:g(`form.choose`)},e)),I(P,{type:`submit`,primary:!0,children:i||g(`write.send`)})]}):I(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>I(`div`,{children:[I(`dt`,{dir:`auto`,children:n}),I(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ei,media:ei}
 ;function li({content:e,given:t,pick:n,pictures:r=!1}){let i=ci[e.type]
 ;return i?I(i,{content:e,given:t,pick:n,pictures:r}):null}
 function ui({event:e,model:t,customer:n}){let{content:r,seq:i}=e
@@ -119,10 +119,10 @@ function ui({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!n)return I(li,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
 ;return s&&![`cards`,`link`,`media`].includes(r.type)?null:I(li,{content:r,given:o,pick:s?void 0:e=>n(ut(r,e),{to:i,...e}),pictures:!0})}
 var di={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function J(e){return l(e?.nick||_(`talk.someone`))}
+;function J(e){return c(e?.nick||g(`talk.someone`))}
 var ea=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:_(e,{name:J(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return _(`talk.retracted`);case`closed`:return _(di[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?_(`talk.renamed`,{name:l(e.nick)}):e.kind===`file`?_(`talk.file`,{name:J(t.party(e.by)),file:l(e.name)}):(e.kind,null);default:return e.type,null}}
+;return t.isMine(n)||!r||r.role===`flow`?null:g(e,{name:J(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return g(`talk.retracted`);case`closed`:return g(di[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?g(`talk.renamed`,{name:c(e.nick)}):e.kind===`file`?g(`talk.file`,{name:J(t.party(e.by)),file:c(e.name)}):(e.kind,null);default:return e.type,null}}
 ,ta=1e3
 ,na=5e3
 ,ra=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
@@ -150,14 +150,14 @@ let f=()=>{let r=(c.current??t).value.trimEnd()
 ,p=e=>{!i?.(e)&&en(e)&&(e.preventDefault(),f())
 }
 ;return I(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
-},children:[a,e.box?.(p,e=>u.typed(e))??I(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??_(`write.label`),placeholder:e.hint??_(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
-},onKeyDown:p}),o??I(P,{type:`submit`,primary:!0,iconLabel:_(`write.send`),icon:le,class:`send`})]})}
+},children:[a,e.box?.(p,e=>u.typed(e))??I(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??g(`write.label`),placeholder:e.hint??g(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
+},onKeyDown:p}),o??I(P,{type:`submit`,primary:!0,iconLabel:g(`write.send`),icon:le,class:`send`})]})}
 function oa(e){return e.type===`message`?la(e):e.type===`notice`&&e.kind===`file`?e.name:null}
 var sa={url:!0,custom:!0,file:!0,nick:!1,read:!1}
 ,ca=({kind:e})=>sa[e]??!0
 ;function la({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
 var Y=({at:e,sent_at:t})=>t&&t<e?t:e
-;function ua({model:e,low:t=!1,onFiles:n}){let r=e?.files
+;function ua({model:e,small:t=!1,onFiles:n}){let r=e?.files
 ,i=T(null)
 ,a=!e||!!r?.limits.value?.allowed
 ,o=T(n)
@@ -174,23 +174,23 @@ let n=da(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
 }}(e,o):void 0},[r,a]),a?I(N,{children:[I(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(da(e)),e.value=``
-}}),I(P,{bare:!0,small:t,class:`attach`,iconLabel:_(`file.send`),icon:et,onClick:()=>i.current?.click()})]}):null}
+}}),I(P,{bare:!0,small:t,class:`attach`,iconLabel:g(`file.send`),icon:et,onClick:()=>i.current?.click()})]}):null}
 var da=e=>[...e?.files??[]]
-;function eo({files:e,onRemove:t}){return I(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>I(`span`,{class:`chip`,children:[I(`bdi`,{class:`cut`,children:e.name}),A(e.size),I(P,{bare:!0,small:!0,icon:h,iconLabel:_(`file.cancel`,{file:l(e.name)}),onClick:()=>t(n)})]},n))})}
+;function eo({files:e,onRemove:t}){return I(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>I(`span`,{class:`chip`,children:[I(`bdi`,{class:`cut`,children:e.name}),A(e.size),I(P,{bare:!0,small:!0,icon:m,iconLabel:g(`file.cancel`,{file:c(e.name)}),onClick:()=>t(n)})]},n))})}
 var to=[410,413,415,422]
 ;function no({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?I(`div`,{class:`pending files`,role:`group`,"aria-label":_(`file.pending`),children:n.uploads.value.map(n=>I(ro,{upload:n,model:e,explain:t},n.id))}):null}
-function ro({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=f}){let s=l(t.name)
-,c=()=>a.files?.cancel(e)
-;return I(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[I(`div`,{class:`what file`,children:[I(w,{size:`large`}),I(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&I(P,{bare:!0,small:!0,class:`drop`,iconLabel:_(`file.cancel`,{file:s}),icon:h,onClick:c}),!i&&I(`progress`,{max:t.size||1,value:n,"aria-label":_(`file.progress`,{file:s})})]}),i?I(`div`,{class:`why`,role:`alert`,children:[I(`p`,{children:o(i)}),!to.includes(i.status??0)&&I(P,{onClick:()=>a.files?.retry(e),children:_(`file.again`)}),I(P,{bare:!0,onClick:c,children:_(`talk.throwAway`)})]}):I(`span`,{class:`at`,children:t.size>0&&_(`file.sent`,{sent:A(n),all:A(t.size)})})]})}
+;return n?.uploads.value.length?I(`div`,{class:`pending files`,role:`group`,"aria-label":g(`file.pending`),children:n.uploads.value.map(n=>I(ro,{upload:n,model:e,explain:t},n.id))}):null}
+function ro({upload:{id:e,file:t,sentBytes:n,audience:r,error:i},model:a,explain:o=f}){let s=c(t.name)
+,l=()=>a.files?.cancel(e)
+;return I(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[I(`div`,{class:`what file`,children:[I(w,{size:`large`}),I(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&I(P,{bare:!0,small:!0,class:`drop`,iconLabel:g(`file.cancel`,{file:s}),icon:m,onClick:l}),!i&&I(`progress`,{max:t.size||1,value:n,"aria-label":g(`file.progress`,{file:s})})]}),i?I(`div`,{class:`why`,role:`alert`,children:[I(`p`,{children:o(i)}),!to.includes(i.status??0)&&I(P,{onClick:()=>a.files?.retry(e),children:g(`file.again`)}),I(P,{bare:!0,onClick:l,children:g(`talk.throwAway`)})]}):I(`span`,{class:`at`,children:t.size>0&&g(`file.sent`,{sent:A(n),all:A(t.size)})})]})}
 function io({model:e,onEdit:t,explain:n=f,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
-;return I(`div`,{class:`pending`,id:a,role:`group`,"aria-label":_(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
+;return I(`div`,{class:`pending`,id:a,role:`group`,"aria-label":g(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return I(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[I(`div`,{class:`what`,...s?{tabIndex:0}:{},children:I(`p`,{class:`text`,dir:`auto`,children:I(W,{text:a.frame.content?b(o,a.frame.content):o})})}),s?I(ao,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):I(`span`,{class:`at state`,children:[I(oe,{size:`small`}),_(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function ao({entry:e,reason:t,model:n,onEdit:r}){return I(`div`,{class:`why`,role:`alert`,children:[I(`p`,{children:t}),e.frame.text!==void 0&&I(P,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:_(`talk.takeBack`)}),I(P,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:_(`talk.throwAway`)})]})}
+;return I(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[I(`div`,{class:`what`,...s?{tabIndex:0}:{},children:I(`p`,{class:`text`,dir:`auto`,children:I(W,{text:a.frame.content?b(o,a.frame.content):o})})}),s?I(ao,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):I(`span`,{class:`at state`,children:[I(oe,{size:`small`}),g(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function ao({entry:e,reason:t,model:n,onEdit:r}){return I(`div`,{class:`why`,role:`alert`,children:[I(`p`,{children:t}),e.frame.text!==void 0&&I(P,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:g(`talk.takeBack`)}),I(P,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:g(`talk.throwAway`)})]})}
 function oo({model:e}){return I(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return I(`div`,{class:`message theirs last ${r?.role??``}`,children:[I(D,{name:r?.nick??``,highlighted:r?.role!==`customer`}),I(`div`,{class:`what`,children:[I(`div`,{class:n?`author`:`unseen`,children:_(`talk.typing`,{name:J(r)})}),n?I(`span`,{class:`preview`,dir:`auto`,children:n}):I(`span`,{class:`dots`,"aria-hidden":`true`,children:[I(`i`,{}),I(`i`,{}),I(`i`,{})]})]})]},t)})})}
-function so({label:e,by:t,model:n}){return e?I(`p`,{class:`author`,children:e}):I(`span`,{class:`unseen`,children:[n.isMine(t)?_(`talk.you`):J(n.parties.value.get(t??0)),`: `]})}
+;return I(`div`,{class:`message theirs last ${r?.role??``}`,children:[I(D,{name:r?.nick??``,highlighted:r?.role!==`customer`}),I(`div`,{class:`what`,children:[I(`div`,{class:n?`author`:`unseen`,children:g(`talk.typing`,{name:J(r)})}),n?I(`span`,{class:`preview`,dir:`auto`,children:n}):I(`span`,{class:`dots`,"aria-hidden":`true`,children:[I(`i`,{}),I(`i`,{}),I(`i`,{})]})]})]},t)})})}
+function so({label:e,by:t,model:n}){return e?I(`p`,{class:`author`,children:e}):I(`span`,{class:`unseen`,children:[n.isMine(t)?g(`talk.you`):J(n.parties.value.get(t??0)),`: `]})}
 var co=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
 ,lo=`↩ `
 ,uo=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
@@ -230,18 +230,18 @@ var ns=({at:e})=>I(`time`,{dateTime:e,title:s(e),children:j(e)})
 ,p=s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`
 ;return I(`div`,{class:`message ${p} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?I(D,{name:l?.nick??``,highlighted:!f,...f?{icon:at}:{}}):I(`span`,{class:`face none`})),I(`div`,{class:`what`,children:[I(so,{label:i,by:o.by,model:t}),I(ts,{event:o,model:t,original:a,shown:u?b(o.text,u):la(o)}),!n&&d]}),n&&d,I(`span`,{class:`at`,children:[s&&I(is,{seq:o.seq,model:t}),I(ns,{at:Y(o)})]})]})}
 function is({seq:e,model:t}){let n=t.read.value>=e
-;return I(N,{children:[I(n?se:v,{size:`small`}),I(`span`,{class:`mark`,children:_(n?`talk.read`:`talk.sent`)})]})}
+;return I(N,{children:[I(n?se:v,{size:`small`}),I(`span`,{class:`mark`,children:g(n?`talk.read`:`talk.sent`)})]})}
 function as({event:e,to:t,...n}){return I(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[I(tn,{}),I(`div`,{class:`what`,children:[I(`b`,{children:t}),I(ts,{event:e,...n})]}),I(`span`,{class:`at`,children:I(ns,{at:Y(e)})})]})}
 function os({event:e,model:t}){let{url:n}=e
-;return I(`p`,{class:`event`,"data-seq":e.seq,children:[_(`talk.shared`,{name:t.isMine(e.by)?_(`talk.you`):J(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?I(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):I(`span`,{dir:`auto`,children:n})]})}
+;return I(`p`,{class:`event`,"data-seq":e.seq,children:[g(`talk.shared`,{name:t.isMine(e.by)?g(`talk.you`):J(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?I(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):I(`span`,{dir:`auto`,children:n})]})}
 var ss=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function cs({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:c,bytes:d,mime:f,seq:p,by:m,at:h}=e
-,g=t.isMine(m)
+;function cs({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:u,bytes:d,mime:f,seq:p,by:m,at:h}=e
+,_=t.isMine(m)
 ,v=L(!1)
 ,y=()=>t.files?.link(p,!0).then(({url:e})=>{v.value=!1,location.assign(`${e}?download=1`)
 },()=>v.value=!0)
 ,R=ss.includes(f)&&!!t.files&&!v.value
-;return I(`div`,{class:`message shared last ${r?`whisper`:g?`mine`:`theirs ${t.party(m)?.role??``}`}`,"data-seq":p,"data-id":e.id,children:[r&&I(tn,{}),!r&&!g&&I(D,{name:t.party(m)?.nick??``,highlighted:!0}),I(`div`,{class:`what ${R&&!n?`picture`:`file`}`,children:[r?I(`b`,{children:r}):I(so,{label:i,by:m,model:t}),n?I(`p`,{class:`soft`,children:_(`file.gone`,{file:l(c)})}):R?I(ls,{seq:p,name:c,model:t,onError:()=>v.value=!0}):I(`button`,{type:`button`,class:`open`,onClick:y,disabled:!t.files,children:[I(w,{size:`large`}),I(`span`,{class:`cut`,dir:`auto`,children:c}),I(`span`,{class:`soft`,children:A(d)}),t.files&&I(u,{}),t.files&&I(`span`,{class:`unseen`,children:_(`file.save`)})]}),o,v.value&&!n&&I(`p`,{class:`trouble`,children:_(`file.trouble`)})]}),I(`span`,{class:`at`,children:[g&&!r&&!n&&I(is,{seq:p,model:t}),I(`time`,{dateTime:h,title:s(h),children:j(h)}),!n&&t.files?.through===``&&(g||a)&&I(us,{seq:p,name:c,model:t})]})]})}
+;return I(`div`,{class:`message shared last ${r?`whisper`:_?`mine`:`theirs ${t.party(m)?.role??``}`}`,"data-seq":p,"data-id":e.id,children:[r&&I(tn,{}),!r&&!_&&I(D,{name:t.party(m)?.nick??``,highlighted:!0}),I(`div`,{class:`what ${R&&!n?`picture`:`file`}`,children:[r?I(`b`,{children:r}):I(so,{label:i,by:m,model:t}),n?I(`p`,{class:`soft`,children:g(`file.gone`,{file:c(u)})}):R?I(ls,{seq:p,name:u,model:t,onError:()=>v.value=!0}):I(`button`,{type:`button`,class:`open`,onClick:y,disabled:!t.files,children:[I(w,{size:`large`}),I(`span`,{class:`cut`,dir:`auto`,children:u}),I(`span`,{class:`soft`,children:A(d)}),t.files&&I(l,{}),t.files&&I(`span`,{class:`unseen`,children:g(`file.save`)})]}),o,v.value&&!n&&I(`p`,{class:`trouble`,children:g(`file.trouble`)})]}),I(`span`,{class:`at`,children:[_&&!r&&!n&&I(is,{seq:p,model:t}),I(`time`,{dateTime:h,title:s(h),children:j(h)}),!n&&t.files?.through===``&&(_||a)&&I(us,{seq:p,name:u,model:t})]})]})}
 function ls({seq:e,name:t,model:n,onError:r}){let i=L(``)
 ,a=L(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
@@ -251,12 +251,12 @@ let i=window.open(`about:blank`)
 ;i&&(i.opener=null),n.files?.link(e,!0).then(e=>i?i.location.replace(e.url):location.assign(`${e.url}?download=1`),()=>{i?.close(),r()
 })
 }
-,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
-;return I(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":_(`file.open`,{file:l(t)}),children:I(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
+,l=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
+;return I(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:l,onFocus:l,"aria-label":g(`file.open`,{file:c(t)}),children:I(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
 function us({seq:e,name:t,model:n}){let r=L(!1)
 ,i=()=>r.value=!1
-;return I(N,{children:[I(P,{bare:!0,small:!0,iconLabel:_(`file.options`,{file:l(t)}),icon:ne,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&I(P,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:_(`file.sure`)})]})}
+;return I(N,{children:[I(P,{bare:!0,small:!0,iconLabel:g(`file.options`,{file:c(t)}),icon:ne,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&I(P,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:g(`file.sure`)})]})}
 var ds=e(Date.now())
 ;setInterval(()=>{new Date().getDate()!==new Date(ds.value).getDate()&&(ds.value=Date.now())
 },3e4);
@@ -277,8 +277,8 @@ function rc(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event
 }
 var Z=120
 ,ic=80
-;function ac({model:e,events:t=e.events,Row:n=oc,fold:r=e=>e,limit:i,describe:a=ea,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=T(null)
-,g=T(!0)
+;function ac({model:e,events:t=e.events,Row:n=oc,fold:r=e=>e,maxScrollTop:i,describe:a=ea,whisper:o,author:s,original:c,customer:l,unread:u,extraRows:d=0,id:f,before:p,children:m}){let h=T(null)
+,_=T(!0)
 ,v=T(0)
 ,y=T(0)
 ,R=L(Z)
@@ -287,13 +287,13 @@ var Z=120
 ,S=x.value.slice(-R.value-d)
 ,C=S.length<x.value.length
 ,w=()=>{let{current:e}=h
-;e&&g.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
+;e&&_.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
 }
 ,ne=()=>{let{current:e}=h
 ;e&&C&&(y.current=e.scrollHeight-e.scrollTop,R.value+=Z)
 }
 ;return E(()=>{h.current&&y.current&&(h.current.scrollTop=h.current.scrollHeight-y.current),y.current=0
-},[R.value]),E(()=>{ee&&(g.current=!0)
+},[R.value]),E(()=>{ee&&(_.current=!0)
 },[ee]),E(w),E(()=>void ir(),[]),k(()=>{let{current:e}=h
 ;if(!e)return;let t=new ResizeObserver(w)
 ;t.observe(e);
@@ -303,17 +303,17 @@ return()=>t.disconnect()},[d]),I(`section`,{class:`roll`,ref:h,onScroll:()=>{let
 ;if(!e)return;let t=e.scrollTop<v.current
 ;v.current=e.scrollTop;
 let n=e.scrollHeight-e.scrollTop-e.clientHeight<ic
-;g.current=n||g.current&&!t,e.scrollTop<ic?ne():g.current&&R.value>Z&&(R.value=Z)
-},tabIndex:0,role:`group`,"aria-label":_(`talk.messages`),children:I(`div`,{class:s?`flow authored`:`flow`,children:[C&&I(`button`,{type:`button`,class:`button bare earlier`,onClick:ne,children:_(`talk.earlier`)}),!C&&p,I(`div`,{class:`log`,id:f,role:`log`,"aria-label":_(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>I(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
-function oc({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return I(ec,{at:e.at});case`new`:return I(`p`,{class:`fresh`,children:_(`talk.new`)});case`line`:return I(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return I(os,{event:e.event,model:t});case`file`:return I(cs,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return I(rs,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+;_.current=n||_.current&&!t,e.scrollTop<ic?ne():_.current&&R.value>Z&&(R.value=Z)
+},tabIndex:0,role:`group`,"aria-label":g(`talk.messages`),children:I(`div`,{class:s?`flow authored`:`flow`,children:[C&&I(`button`,{type:`button`,class:`button bare earlier`,onClick:ne,children:g(`talk.earlier`)}),!C&&p,I(`div`,{class:`log`,id:f,role:`log`,"aria-label":g(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>I(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
+function oc({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return I(ec,{at:e.at});case`new`:return I(`p`,{class:`fresh`,children:g(`talk.new`)});case`line`:return I(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return I(os,{event:e.event,model:t});case`file`:return I(cs,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return I(rs,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
 var sc=(e,t)=>{if(e.type===`joined`&&e.party.audience!==`all`)return O(`event.joinedHidden`,{name:J(e.party)});switch(e.type){case`queued`:return O(`event.queued`,{queue:e.queue});case`offered`:return O(`event.offered`,{agent:e.agent});case`assigned`:return O(`event.assigned`,{agent:e.agent});case`concluded`:return O(`event.concluded`,{agent:e.agent});case`transferred`:return O(`event.transferred`,{to:Object.values(e.to).join()});case`disposition`:return O(`event.disposition`,{code:e.code});case`data`:return O(`event.data`,{data:lc(e.set)});case`idle_alert`:return O(`event.idle`);case`stopped`:return O(`event.stopped`);default:return e.type,ea(e,t)}}
 ;function cc(e){let t=re(e.replace(/^(customer|system)\./,``).replace(/[.-]/g,` `))
-;return e.startsWith(`customer.`)?O(`event.customerData`,{name:l(t)}):t}
-var lc=(e={})=>Object.entries(e).map(([e,t])=>`${cc(e)} = ${l(String(t))}`).join(`, `)
+;return e.startsWith(`customer.`)?O(`event.customerData`,{name:c(t)}):t}
+var lc=(e={})=>Object.entries(e).map(([e,t])=>`${cc(e)} = ${c(String(t))}`).join(`, `)
 ,uc=e=>O(`talk.original`,{time:j(e)})
 ;function dc(e,t){let n=t.party(e.by)
 ,r=e.by_staff??e.by_integration
-,i=!n&&r?l(e.by_staff?F(r):r):J(n)
+,i=!n&&r?c(e.by_staff?F(r):r):J(n)
 ;return e.type===`note`?n||r?O(`event.toColleagues`,{name:i}):O(`event.note`):typeof e.audience==`object`?O(`event.toOne`,{name:i,only:J(t.party(e.audience.only))}):e.audience===`staff`?O(`event.toColleagues`,{name:i}):e.audience===`supervisors`?O(`event.toSupervisors`,{name:i}):null}
 var el=`system.deferred`
 ,tl=[`closed`,`unstaffed`,`full`,`slow`]
@@ -327,8 +327,8 @@ var al=e=>e&&e!==`Customer`?e:``
 ,i=r.findLast(({type:e})=>e===`parked`)
 ;return i?.type===`parked`&&Date.parse(i.due)<=Date.parse(t)?`due`:r.some(e=>e.at===t&&(e.type===`delivery_recorded`?e.outcome===`failed`:e.type===`delivery_status`&&e.status===`failed`))?`failed`:`related`}
 function ll(e,t){if(e.type===`data`&&`system.returned_wait`in e.set)return O(`event.waitsAgain`);if(e.type===`assigned`&&e.via)return O(e.via===`warm`?`event.warmTransfer`:`event.taken`,{name:F(e.agent)});if(e.type===`concluded`&&(e.why===`parked`||e.why===`transferred`&&eu(e,t))||e.type===`joined`&&tu(e.party,t)||e.type===`left`&&tu(t.party(e.party),t))return null}
-var ul=e=>l(`agent`in e?F(e.agent):m(e.queue))
-;function Q({by:e,by_staff:t,by_integration:n},r){return l(r.party(e)?.nick||(t?F(t):n)||O(`role.system`))}
+var ul=e=>c(`agent`in e?F(e.agent):h(e.queue))
+;function Q({by:e,by_staff:t,by_integration:n},r){return c(r.party(e)?.nick||(t?F(t):n)||O(`role.system`))}
 function $(e,t,n){return e.events.peek().findLast(e=>e.type===t&&n(e))}
 var dl=({consult:e},t)=>$(t,`consult_requested`,({seq:t})=>t===e)
 ,eu=({seq:e},t)=>$(t,`assigned`,t=>t.seq===e+1)?.via!==void 0
@@ -344,23 +344,23 @@ var au=({events:e})=>e.peek().find(e=>e.type===`created`)?.service??``
 ,su=/^(system\.(language|locale|reference)|customer\.language)$/
 ,cu=(e,t)=>{if([`joined`,`left`,`closed`].includes(e.type)&&il(t.events.peek()))return e.type===`closed`?O(`event.importedEnd`):null;let n=function(e,t){switch(e.type){case`identified`:return nu(e,t);case`consult_requested`:{let n=Q(e,t)
 ,r=O(`event.invited.${e.mode}`,{from:n,to:ul(e.target)})
-;return e.note?`${r}: ${l(e.note)}`:r}case`consult_offered`:case`consult_offer_ended`:return null;case`consult_accepted`:return dl(e,t)?.mode===`consult`?O(`event.consultBegan`,{name:F(e.agent)}):null;case`consult_ended`:return iu(e,t);case`parked`:{let t=O(e.on_due===`close`?`event.parkedToClose`:`event.parked`,{due:it(e.due)})
+;return e.note?`${r}: ${c(e.note)}`:r}case`consult_offered`:case`consult_offer_ended`:return null;case`consult_accepted`:return dl(e,t)?.mode===`consult`?O(`event.consultBegan`,{name:F(e.agent)}):null;case`consult_ended`:return iu(e,t);case`parked`:{let t=O(e.on_due===`close`?`event.parkedToClose`:`event.parked`,{due:it(e.due)})
 ;return e.workbin&&!e.workbin.startsWith(`agent:`)?`${t} (${st(e.workbin)})`:t}case`unparked`:return e.why===`pull`?null:e.why===`due`?O(`event.unparked.${cl(e,t)}`):O(e.why===`message`?`event.unparked.message`:`event.unparked`);case`inbox_changed`:return e.why!==`entered`&&e.why!==`assigned`?null:e.assignee?O(`event.assigned`,{agent:F(e.assignee)}):O(`event.inInbox`);case`seen`:return null;case`completing`:return O(e.outcome===`spam`?`event.completingSpam`:`event.completing`,{name:Q(e,t)});case`completion_canceled`:return e.by_staff?O(`event.undone`,{name:Q(e,t)}):O(`event.keptOpen`);case`linked`:return e.relation===`redirected`?null:O(`event.linked.${e.relation}`,{name:Q(e,t)});case`tags_changed`:{let t=[...e.added.map(e=>`+${x(e)}`),...e.removed.map(e=>`−${x(e)}`)]
 ;return O(e.of===`contact`?`event.contactTags`:`event.tags`,{changes:t.join(`, `)})}case`rule_applied`:{let t=sl.filter(t=>e.skipped.includes(t)).map(e=>ct(`event.skipped.${e}`))
-;return ct(t.length?`event.ruleSkipped`:`event.rule`,{title:l(e.title),skipped:t.join(`, `)})}case`action`:return e.step===`started`?null:ie(e.action);case`reply_deadline_missed`:return O(e.kind===`next_reply`?`event.missedNextReply`:`event.missedFirstReply`);case`follow_up_resolved`:return e.replied_in?O(`event.followedUp`):O(`event.followUpDismissed`,{name:Q(e,t)});default:return e.type,ll(e,t)}}(e,t)
+;return ct(t.length?`event.ruleSkipped`:`event.rule`,{title:c(e.title),skipped:t.join(`, `)})}case`action`:return e.step===`started`?null:ie(e.action);case`reply_deadline_missed`:return O(e.kind===`next_reply`?`event.missedNextReply`:`event.missedFirstReply`);case`follow_up_resolved`:return e.replied_in?O(`event.followedUp`):O(`event.followUpDismissed`,{name:Q(e,t)});default:return e.type,ll(e,t)}}(e,t)
 ;return n===void 0?e.type===`data`&&e.set?.[`system.deferred`]?function(e){let t=nl(e)
-;return t?O(`deferred.${t}`):null}(e.set):e.type===`data`&&e.set?.[`system.knowledge`]||e.type===`data`&&Object.keys(e.set??{}).every(e=>su.test(e))?null:e.type===`data`&&Number(e.set?.[`system.returned_wait`])<Date.parse(e.at)?O(`event.waitReturned`):ou.includes(e.type)?null:sc(function(e,t){switch(e.type){case`queued`:return{...e,queue:m(e.queue)};case`offered`:case`assigned`:case`concluded`:return{...e,agent:F(e.agent)};case`transferred`:{let{to:n}=e
-;return`step`in n?{...e,to:{step:p(n.step,au(t))}}:{...e,to:`agent`in n?{agent:F(n.agent)}:{queue:m(n.queue)}}}case`disposition`:return{...e,code:g(e.code)};default:return e}}(e,t),t):n}
+;return t?O(`deferred.${t}`):null}(e.set):e.type===`data`&&e.set?.[`system.knowledge`]||e.type===`data`&&Object.keys(e.set??{}).every(e=>su.test(e))?null:e.type===`data`&&Number(e.set?.[`system.returned_wait`])<Date.parse(e.at)?O(`event.waitReturned`):ou.includes(e.type)?null:sc(function(e,t){switch(e.type){case`queued`:return{...e,queue:h(e.queue)};case`offered`:case`assigned`:case`concluded`:return{...e,agent:F(e.agent)};case`transferred`:{let{to:n}=e
+;return`step`in n?{...e,to:{step:p(n.step,au(t))}}:{...e,to:`agent`in n?{agent:F(n.agent)}:{queue:h(n.queue)}}}case`disposition`:return{...e,code:_(e.code)};default:return e}}(e,t),t):n}
 ;function lu({events:e}){let[t]=e.peek()
 ;return O(t?.type===`created`&&t.forwarded_from?`role.recipient`:`role.customer`)}
 function uu({by:e,by_staff:t,by_integration:n},r){let i=r.parties.value.get(e??0)
 ,a=i?.role??(t?`agent`:n?`integration`:`flow`)
 ,o=i?.nick||(t?F(t):n)
 ,s=a!==`flow`&&(a!==`customer`||al(o))
-,c=a===`customer`?lu(r):O(`role.${a}`)
-;return[s&&o&&l(o),c].filter(Boolean).join(` · `)}
+,l=a===`customer`?lu(r):O(`role.${a}`)
+;return[s&&o&&c(o),l].filter(Boolean).join(` · `)}
 async function du(e,t=``){return(await C(`GET /v1/records/{session}/transcript`,{path:{session:e},query:{through:t},timeoutMs:6e4})).events}
-var ed=(e,t)=>new R({session:e,store:new ur(`sessionStorage`,`holdfast.past.`),isMe:e=>e.agent===ue.peek()?.agent,token:()=>ue.peek()?.token??``,transmit:()=>{},reconnect:()=>{},...t})
+var ed=(e,t)=>new R({session:e,store:new ur(`sessionStorage`,`holdfast.past.`),isMe:e=>e.agent===u.peek()?.agent,token:()=>u.peek()?.token??``,transmit:()=>{},reconnect:()=>{},...t})
 ;async function td(e,t=``){let n=await du(e,t)
 ,r=ed(e,{through:t})
 ;for(let e
@@ -371,16 +371,16 @@ var nd=6
 ,id=t(async()=>(await y(async()=>{let{NewTag:e}=await import(`./parts-NewTag.js`)
 ;return{NewTag:e}},__vite__mapDeps([0,1,2]),import.meta.url)).NewTag)
 ,ad=12
-;function od({label:e,addLabel:t,tags:n,available:r,onChange:a,creates:s,id:l}){let u=L(``)
-,f=L(``)
-,p=s&&(d.value||c.value)
-,m=r.filter(e=>!n.includes(e)).map(e=>({value:e,label:x(e)}))
-,g=a&&(m.length>0||p)
-;if(n.length===0&&!g)return null;let _=i(m,u.value).slice(0,ad)
-,v=r.map(e=>({value:e,label:x(e)}))
-,y=p&&!rt(v,u.value.trim())?u.value.trim():``
-,R=(e,t)=>{(e||y)&&(t.closest(`[popover]`)?.hidePopover(),u.value=``,e?a?.({add:[e]}):f.value=y)
+;function od({label:e,addLabel:t,tags:n,available:r,onChange:a,creates:s,id:c}){let l=L(``)
+,u=L(``)
+,f=s&&(ue.value||d.value)
+,p=r.filter(e=>!n.includes(e)).map(e=>({value:e,label:x(e)}))
+,h=a&&(p.length>0||f)
+;if(n.length===0&&!h)return null;let g=rt(p,l.value).slice(0,ad)
+,_=r.map(e=>({value:e,label:x(e)}))
+,v=f&&!i(_,l.value.trim())?l.value.trim():``
+,y=(e,t)=>{(e||v)&&(t.closest(`[popover]`)?.hidePopover(),l.value=``,e?a?.({add:[e]}):u.value=v)
 }
-;return I(`div`,{class:`tags`,role:`group`,"aria-label":e,children:[n.map(e=>I(`span`,{class:`chip ${rd(e)}`,children:[x(e),a&&I(`button`,{type:`button`,"aria-label":O(`tags.remove`,{tag:x(e)}),onClick:()=>a({remove:[e]}),children:I(h,{size:`small`})})]},e)),g&&I(o,{...l?{id:l}:{},label:t,icon:un,worded:!0,children:[I(`input`,{class:`field`,"aria-label":O(`tags.find`),placeholder:O(`tags.find`),value:u.value,onInput:({currentTarget:e})=>u.value=e.value,onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),R(i(m,e.currentTarget.value)[0]?.value,e.currentTarget))
-}}),_.map(({value:e,label:t})=>I(P,{bare:!0,small:!0,onClick:({currentTarget:t})=>R(e,t),children:t},e)),y&&I(P,{bare:!0,small:!0,onClick:({currentTarget:e})=>R(void 0,e),children:O(`tags.create`,{tag:y})}),_.length===0&&!y&&I(`p`,{class:`soft`,children:O(`choose.none`)})]}),f.value&&I(id,{title:f.value,onCreated:e=>a?.({add:[e]}),onClose:()=>f.value=``})]})}
+;return I(`div`,{class:`tags`,role:`group`,"aria-label":e,children:[n.map(e=>I(`span`,{class:`chip ${rd(e)}`,children:[x(e),a&&I(`button`,{type:`button`,"aria-label":O(`tags.remove`,{tag:x(e)}),onClick:()=>a({remove:[e]}),children:I(m,{size:`small`})})]},e)),h&&I(o,{...c?{id:c}:{},label:t,icon:un,showsLabel:!0,children:[I(`input`,{class:`field`,"aria-label":O(`tags.find`),placeholder:O(`tags.find`),value:l.value,onInput:({currentTarget:e})=>l.value=e.value,onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),y(rt(p,e.currentTarget.value)[0]?.value,e.currentTarget))
+}}),g.map(({value:e,label:t})=>I(P,{bare:!0,small:!0,onClick:({currentTarget:t})=>y(e,t),children:t},e)),v&&I(P,{bare:!0,small:!0,onClick:({currentTarget:e})=>y(void 0,e),children:O(`tags.create`,{tag:v})}),g.length===0&&!v&&I(`p`,{class:`soft`,children:O(`choose.none`)})]}),u.value&&I(id,{title:u.value,onCreated:e=>a?.({add:[e]}),onClose:()=>u.value=``})]})}
 export{oa as A,sr as B,es as C,eo as D,no as E,li as F,en as H,W as I,G as L,ca as M,aa as N,ua as O,J as P,cr as R,cs as S,io as T,b as U,V,n as W,uc as _,ed as a,oc as b,cu as c,ol as d,al as f,cc as g,rl as h,td as i,la as j,Y as k,Q as l,el as m,rd as n,uu as o,il as p,du as r,lu as s,od as t,ul as u,dc as v,oo as w,tc as x,ac as y,ir as z};

@@ -1,4 +1,4 @@
-import{Qr as e,dt as s,it as _,ti as f,yn as h}from"./shared.js";import{t}from"./EntryForm.js";import{t as o}from"./Languages.js";import{a,t as c}from"./Link.js";import{J as d,a as u,l,r}from"./words.js";import{t as p}from"./Loaded.js";import{t as m}from"./stored.js";import{i}from"./NewEntry.js";import{t as g}from"./OwnHours.js";import{n,r as v,t as y}from"./languages2.js";var b={hours:e=>h(g,{...e,noneLabel:v(`inherited`)})}
+import{Qr as e,dt as s,it as _,ti as f,yn as h}from"./shared.js";import{t}from"./EntryForm.js";import{t as o}from"./Languages.js";import{a,t as c}from"./Link.js";import{J as d,a as u,l,r}from"./words.js";import{t as p}from"./Loaded.js";import{t as m}from"./stored.js";import{i}from"./NewEntry.js";import{t as g}from"./InlineHours.js";import{n,r as v,t as y}from"./languages2.js";var b={hours:e=>h(g,{...e,noneLabel:v(`inherited`)})}
 ;function x({stored:e,values:s}){return h(f,{children:[h(S,{team:e.name,title:r({...e,values:s})}),h(t,{stored:e,controls:b})]})}
 function S({team:f,title:t}){let r=a()
 ,g=e()

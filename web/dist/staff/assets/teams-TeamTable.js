@@ -5,7 +5,7 @@ import{Dr as e,ti as o,yn as n}from"./shared.js";import{i}from"./catalog.js";imp
 ,p=m(`cell`,{label:l(e,[u]),name:r({section:e,name:o,values:i}),value:s})
 ;return n(`td`,{children:n(t,{to:{section:e,name:o,field:u},class:a?void 0:`unset`,"aria-label":p,children:s})},u)})}
 function v({section:e,entries:o}){return o.length===0?null:n(`tbody`,{children:[n(`tr`,{children:n(`th`,{scope:`rowgroup`,colSpan:g.length+2,children:d(e)})}),o.map(({name:o,title:i,values:c})=>n(`tr`,{children:[n(`th`,{scope:`row`,dir:`auto`,children:i}),n(`td`,{}),n(_,{section:e,name:o,values:c})]},o))]})}
-function y({rows:c,nameOf:u}){let d=a()
+function y({rows:c,renderName:u}){let d=a()
 ,{rules:f}=s()
 ,r=i(`service`,`channel`,`tag`)
 ,t=e=>r?.(e).filter(({values:e})=>`reply_target`in e)??[]

@@ -47,7 +47,7 @@ var O=e=>e[`x-kind`]?[e]:(e.anyOf??[]).flatMap(O)
 ;return r[Math.max(0,a)]??{}}
 var ct=`with_flow`
 ;function ie(e,t){let n=D(e,t)
-;return[e,...n?[n]:[]].flatMap(t=>(t[`x-order`]??[]).filter(e=>e!==ct).map(r=>({name:r,schema:k(e,r,n),required:t.required?.includes(r)??!1,ofVariant:t===n})))}
+;return[e,...n?[n]:[]].flatMap(t=>(t[`x-order`]??[]).filter(e=>e!==ct).map(r=>({name:r,schema:k(e,r,n),required:t.required?.includes(r)??!1,isVariantOnly:t===n})))}
 function A(e,t){return t.reduce((e,t)=>e.properties?k(e,t):T(e),e)}
 function ut(e){return e.default!==void 0||e[`x-kind`]!==`list`?e.default:(/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description??``)?.[1])?.split("`").filter((e,t)=>t%2==1)}
 function j(e,t,n){return E(e)?rt(t).some(n):Array.isArray(t)?t.some(t=>j(T(e),t,n)):typeof t==`object`&&Object.entries(t).some(([t,r])=>j(A(e,[t]),r,n))}
@@ -124,4 +124,4 @@ var cr=e=>Z(e,`=${e}`)
 ;if(r)return lr(r.unit.name,r.count).reduce((e,t)=>e+t.value,``);let i=String(t)
 ;return i.startsWith(`data:image/`)?d(`value.image`):i.length>oe?`${i.slice(0,oe)}…`:i}
 function dr(e){return e.code===`config_read_only`?d(`readOnly`):e.code===`version_conflict`?d(`change.stale`):e.status===401?ne(`refused.signedOut`):e.code?lt(e.detail??e.title??``)||ot(e):d(`unreachable`)}
-export{_ as $,V as A,ut as B,sn as C,on as D,tn as E,H as F,A as G,j as H,Y as I,rt as J,D as K,N as L,I as M,G as N,B as O,L as P,S as Q,M as R,U as S,q as T,E as U,T as V,ie as W,w as X,h as Y,v as Z,z as _,dr as a,y as at,J as b,ar as c,p as ct,tr as d,tt as dt,it as et,$ as f,ce as ft,P as g,er as h,ir as i,te as it,rn as j,W as k,or as l,nt as lt,X as m,nr as n,ae as nt,lr as o,b as ot,dn as p,g as q,Q as r,C as rt,rr as s,x as st,cr as t,m as tt,sr as u,d as ut,K as v,an as w,nn as x,en as y,st as z};
+export{S as $,I as A,ut as B,sn as C,W as D,on as E,B as F,A as G,j as H,Y as I,rt as J,D as K,N as L,G as M,L as N,V as O,H as P,C as Q,M as R,U as S,tn as T,E as U,T as V,ie as W,w as X,h as Y,v as Z,z as _,dr as a,y as at,nn as b,ar as c,p as ct,tr as d,tt as dt,_ as et,$ as f,ce as ft,P as g,er as h,ir as i,te as it,an as j,rn as k,or as l,nt as lt,X as m,nr as n,m as nt,lr as o,b as ot,dn as p,g as q,Q as r,ae as rt,rr as s,x as st,cr as t,it as tt,sr as u,d as ut,K as v,q as w,J as x,en as y,st as z};

@@ -14,9 +14,9 @@ import { createAgent, createLink } from "./requests.ts";
 
 /** No role includes another, so each choice has those before it. */
 const ROLES = ["agent", "supervisor", "admin"] as const;
-const CAPACITY = 3;
+const DEFAULT_CAPACITY = 3;
 /** What the server accepts as a sign-in name. */
-const ADDRESS = "[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+";
+const ADDRESS_PATTERN = "[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+";
 
 interface InviteProps {
   /** For the header of a list. */
@@ -42,21 +42,21 @@ function InviteDialog({ values, onClose }: InviteProps & { onClose: () => void }
   const { busy, error, run } = useAction(errorText);
   const link = useSignal<AccountLink | null>(null);
   /** If only the link failed, the next attempt must not create the agent again. */
-  const created = useSignal("");
-  const places = useResource(() => Promise.all([readChoices("unit"), readChoices("queue")]), "");
-  const [units = [], queues = []] = places.data.value ?? [];
+  const createdName = useSignal("");
+  const choices = useResource(() => Promise.all([readChoices("unit"), readChoices("queue")]), "");
+  const [units = [], queues = []] = choices.data.value ?? [];
   const invite = async (fields: FormData) => {
     const text = (name: string) => String(fields.get(name) ?? "").trim();
     const name = text("email").toLowerCase();
-    if (created.peek() !== name) {
+    if (createdName.peek() !== name) {
       if ((await listEntries("agent", { q: name })).entries.some((entry) => entry.name === name)) {
         error.value = t("invite.exists");
         return;
       }
-      const place = { units: [text("unit") || (units[0]?.value ?? "")], queues: fields.getAll("queue").map(String) };
+      const membership = { units: [text("unit") || (units[0]?.value ?? "")], queues: fields.getAll("queue").map(String) };
       const roles = ROLES.slice(0, Number(text("role")) + 1);
-      await createAgent(name, { capacity: CAPACITY, ...place, ...values, nick: text("nick"), email: name, roles });
-      created.value = name;
+      await createAgent(name, { capacity: DEFAULT_CAPACITY, ...membership, ...values, nick: text("nick"), email: name, roles });
+      createdName.value = name;
     }
     link.value = await createLink(name);
   };
@@ -65,7 +65,7 @@ function InviteDialog({ values, onClose }: InviteProps & { onClose: () => void }
       key={!link.value}
       title={t("invite.title")}
       action={link.value ? undefined : t("invite.send")}
-      disabled={busy.value || !places.data.value}
+      disabled={busy.value || !choices.data.value}
       error={error.value}
       onSubmit={(fields) => void run(() => invite(fields))}
       onClose={onClose}
@@ -78,7 +78,7 @@ function InviteDialog({ values, onClose }: InviteProps & { onClose: () => void }
             label={t("invite.email")}
             name="email"
             type="email"
-            pattern={ADDRESS}
+            pattern={ADDRESS_PATTERN}
             maxLength={64}
             autocomplete="off"
             required
@@ -89,7 +89,7 @@ function InviteDialog({ values, onClose }: InviteProps & { onClose: () => void }
             name="role"
             choices={ROLES.map((role, at) => ({ value: String(at), label: t(`role.${role}`) }))}
           />
-          {!values?.["queues"] && <Place units={units} queues={queues} />}
+          {!values?.["queues"] && <UnitAndQueueFields units={units} queues={queues} />}
         </>
       )}
     </FormDialog>
@@ -110,7 +110,7 @@ async function readChoices(section: string): Promise<Choice[]> {
   });
 }
 
-function Place({ units, queues }: { units: Choice[]; queues: Choice[] }) {
+function UnitAndQueueFields({ units, queues }: { units: Choice[]; queues: Choice[] }) {
   const chosen = useSignal("");
   const offered = queues.filter(({ unit }) => unit === (chosen.value || units[0]?.value));
   return (

@@ -4,7 +4,7 @@ import type { AccountLink, ConfigEdit } from "../../api/index.ts";
 import { callStaff, retryStaff } from "../../staff/index.ts";
 import { pageLanguage } from "../../staff/language.ts";
 import { base, uid } from "../../transport/index.ts";
-import { listEntries, noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
+import { listEntries, noteVersion, noteVersionIfStale, TIMEOUT_MS } from "../model/center.ts";
 import type { Values } from "../model/values.ts";
 
 export const isLoopback = ({ hostname }: URL): boolean => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(hostname);
@@ -27,7 +27,7 @@ export async function createAgent(name: string, values: Values): Promise<void> {
     edits.push({ section: "accounts", set: { staff_url: base.href } });
   }
   const header = { "If-Match": String(version), "Idempotency-Key": uid() };
-  const outcome = await onActiveVersion(
+  const outcome = await noteVersionIfStale(
     retryStaff("POST /v1/admin/config/changes", { header, body: { edits }, timeoutMs: TIMEOUT_MS }),
   );
   noteVersion(outcome.version);

@@ -7,7 +7,7 @@ import type { ArticleList } from "../../api/index.ts";
 import { loadMarkdown } from "../../conversation/text/Text.tsx";
 import { fold } from "../../i18n/fold.ts";
 import { languageName } from "../../i18n/index.ts";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { problemText, useResource } from "../../staff/requests.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Editor } from "./Editor.tsx";
@@ -18,12 +18,12 @@ import { Versions } from "./Versions.tsx";
 
 import "./articles.css";
 
-const ROWS = 200;
+const ROWS_MAX = 200;
 const INDEXING_POLL_MS = 5_000;
 
 export function Articles({ tabs }: { tabs: ComponentChildren }) {
   const resource = useResource(readList, "");
-  const { article = "", view } = asked.value;
+  const { article = "", view } = urlQuery.value;
   const [list, problem] = [resource.data.value, resource.problem.value];
   const saved = useSignal<{ id: string; notes: string[] } | null>(null);
   const reload = () => resource.load();
@@ -86,7 +86,7 @@ function List({ list, open }: { list: ArticleList; open: string }) {
         </Button>
       </div>
       <ul>
-        {found.slice(0, ROWS).map(({ id, title, language, internal, embedding_failed }) => (
+        {found.slice(0, ROWS_MAX).map(({ id, title, language, internal, embedding_failed }) => (
           <li key={id}>
             <button type="button" aria-current={open === id || undefined} onClick={() => show({ article: id })}>
               <span class="row">
@@ -100,7 +100,7 @@ function List({ list, open }: { list: ArticleList; open: string }) {
             </button>
           </li>
         ))}
-        {found.length > ROWS && <li class="empty">{t("narrow")}</li>}
+        {found.length > ROWS_MAX && <li class="empty">{t("narrow")}</li>}
       </ul>
     </>
   );

@@ -12,8 +12,8 @@ import { problemText, useAction, useResource } from "../../staff/requests.ts";
 import { Store } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
-import { basedOn, explain, freeId, readArticle, readList, show, timeoutMs } from "./model.ts";
-import { Check, defaultUnits, Failure, Heading, Services, Units, type ViewProps } from "./parts.tsx";
+import { articleErrorText, ifMatchHeader, readArticle, readList, show, timeoutMs, uniqueId } from "./model.ts";
+import { Checkbox, defaultUnits, Failure, Heading, Services, Units, type ViewProps } from "./parts.tsx";
 
 interface Draft {
   content: ArticleContent;
@@ -32,7 +32,7 @@ export function Editor(props: EditorProps) {
   const { id, list, reload } = props;
   const stored = useResource(async () => (id ? readArticle(id) : null), id, list.version);
   const [article, problem] = [stored.data.value, stored.problem.value];
-  if (id && !article) return <Failure text={problem ? problemText(problem, explain) : ""} />;
+  if (id && !article) return <Failure text={problem ? problemText(problem, articleErrorText) : ""} />;
   return <Form {...props} stored={article} reload={() => reload().then(() => stored.load())} />;
 }
 
@@ -43,17 +43,17 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
     content: stored ?? { title: "", text: "", units: defaultUnits(list) },
     from: stored,
   };
-  const { busy, error, run } = useAction(explain);
-  const isSure = useSignal(false);
-  const isForeign = list.articles.find((entry) => entry.id === id)?.editable === false;
-  const keep = (draft: Draft | null) => {
+  const { busy, error, run } = useAction(articleErrorText);
+  const isConfirmingDelete = useSignal(false);
+  const isReadOnly = list.articles.find((entry) => entry.id === id)?.editable === false;
+  const saveDraft = (draft: Draft | null) => {
     [typed.value, saved.value] = [draft, null];
     store.set(id, draft);
   };
-  const change = (fields: Partial<ArticleContent>) => keep({ from, content: { ...content, ...fields } });
+  const change = (fields: Partial<ArticleContent>) => saveDraft({ from, content: { ...content, ...fields } });
   useEffect(() => {
     const question = takeQuestion();
-    if (question && !isForeign) change({ questions: [...new Set([...(content.questions ?? []), question])] });
+    if (question && !isReadOnly) change({ questions: [...new Set([...(content.questions ?? []), question])] });
   }, []);
   /** Saves the article, or without `body` deletes it. Changes to other articles are no conflict. */
   const write = async (body: ArticleContent | null) => {
@@ -61,25 +61,25 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
     const ids = articles.map((entry) => entry.id);
     const current = ids.includes(id) ? await readArticle(id, version) : null;
     if (JSON.stringify(current) !== JSON.stringify(from)) {
-      keep({ content, from: current });
+      saveDraft({ content, from: current });
       error.value = t("conflict");
       return reload();
     }
-    const article = id || freeId(content.title, ids);
-    const options = { path: { article }, header: basedOn(version), timeoutMs };
+    const article = id || uniqueId(content.title, ids);
+    const options = { path: { article }, header: ifMatchHeader(version), timeoutMs };
     const { changes, warnings = [] } = body
       ? await callStaff("PUT /v1/knowledge/articles/{article}", { ...options, body })
       : await callStaff("DELETE /v1/knowledge/articles/{article}", options);
     await reload();
-    keep(null);
+    saveDraft(null);
     const notes = warnings.map(({ message }) => t("warning", { message: quoteNames(serverText(message)) }));
     if (changes.some(({ masked }) => masked)) notes.push(t("masked"));
     saved.value = { id: article, notes };
     if (!body || !id) show(body ? { article } : {});
   };
   const remove = () => {
-    if (isSure.value) void run(() => write(null));
-    isSure.value = !isSure.value;
+    if (isConfirmingDelete.value) void run(() => write(null));
+    isConfirmingDelete.value = !isConfirmingDelete.value;
   };
   return (
     <form
@@ -91,17 +91,17 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
       }}
     >
       <Heading title={stored?.title ?? t("new")}>{id && <span class="soft small-text cut">{t("id", { id })}</span>}</Heading>
-      <fieldset disabled={isForeign || busy.value}>
+      <fieldset disabled={isReadOnly || busy.value}>
         <Fields list={list} content={content} onChange={change} />
       </fieldset>
-      <p class="soft">{t(isForeign ? "foreign" : "personal")}</p>
+      <p class="soft">{t(isReadOnly ? "foreign" : "personal")}</p>
       <Failure text={error.value} />
-      <div class="row wraps" hidden={isForeign}>
+      <div class="row wraps" hidden={isReadOnly}>
         <Button primary type="submit">
           {t("save")}
         </Button>
         {typed.value && (
-          <Button bare onClick={() => keep(null)}>
+          <Button bare onClick={() => saveDraft(null)}>
             {t("discard")}
           </Button>
         )}
@@ -109,8 +109,8 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
           {saved.value?.id === id && [t("saved"), ...saved.value.notes].join(" ")}
         </span>
         {id && (
-          <Button bare={!isSure.value} onClick={remove}>
-            {t(isSure.value ? "delete.sure" : "delete")}
+          <Button bare={!isConfirmingDelete.value} onClick={remove}>
+            {t(isConfirmingDelete.value ? "delete.sure" : "delete")}
           </Button>
         )}
       </div>
@@ -153,7 +153,7 @@ function Fields({ list, content, onChange }: FieldsProps) {
       </div>
       <Units list={list} units={content.units ?? []} onChange={(units) => onChange({ units })} />
       <Services list={list} services={content.services ?? []} onChange={(services) => onChange({ services })} />
-      <Check label={t("internal.long")} checked={content.internal === true} onChange={(internal) => onChange({ internal })} />
+      <Checkbox label={t("internal.long")} checked={content.internal === true} onChange={(internal) => onChange({ internal })} />
     </>
   );
 }

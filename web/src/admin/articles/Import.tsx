@@ -7,8 +7,8 @@ import { callStaff } from "../../staff/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
-import { basedOn, explain, timeoutMs } from "./model.ts";
-import { Changes, Check, defaultUnits, Failure, Heading, Units, type ViewProps } from "./parts.tsx";
+import { articleErrorText, ifMatchHeader, timeoutMs } from "./model.ts";
+import { Changes, Checkbox, defaultUnits, Failure, Heading, Units, type ViewProps } from "./parts.tsx";
 
 const BYTES_MAX = 24 << 20;
 /** The server skips other files by their name, so a folder's images are not uploaded. */
@@ -30,7 +30,7 @@ export function Import({ list, reload }: ViewProps) {
   const request = useSignal<ArticleImport>({ files: [], units: defaultUnits(list) });
   const preview = useSignal<ArticleChanges | null>(null);
   const done = useSignal("");
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(articleErrorText);
   const { files, prune, overwrite, units = [], base_url } = request.value;
   const change = (fields: Partial<ArticleImport>) => {
     [request.value, preview.value, done.value] = [{ ...request.value, ...fields }, null, ""];
@@ -50,7 +50,11 @@ export function Import({ list, reload }: ViewProps) {
   };
   const apply = async ({ version }: ArticleChanges) => {
     preview.value = null;
-    const result = await callStaff("POST /v1/knowledge/import", { header: basedOn(version), body: request.value, timeoutMs });
+    const result = await callStaff("POST /v1/knowledge/import", {
+      header: ifMatchHeader(version),
+      body: request.value,
+      timeoutMs,
+    });
     change({ files: [] });
     await reload();
     done.value = t("applied", { count: result.changes.length, version: result.version });
@@ -82,8 +86,8 @@ export function Import({ list, reload }: ViewProps) {
           onInput={({ currentTarget }) => change({ base_url: currentTarget.value })}
         />
         <Units list={list} units={units} onChange={(next) => change({ units: next })} />
-        <Check label={t("import.overwrite")} checked={overwrite === true} onChange={(next) => change({ overwrite: next })} />
-        <Check
+        <Checkbox label={t("import.overwrite")} checked={overwrite === true} onChange={(next) => change({ overwrite: next })} />
+        <Checkbox
           label={t(units.length > 0 && units.length < list.units.length ? "import.pruneUnits" : "import.prune")}
           checked={prune === true}
           onChange={(next) => change({ prune: next })}

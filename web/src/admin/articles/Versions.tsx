@@ -8,7 +8,7 @@ import { callStaff } from "../../staff/index.ts";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
-import { basedOn, explain, timeoutMs } from "./model.ts";
+import { articleErrorText, ifMatchHeader, timeoutMs } from "./model.ts";
 import { Changes, Failure, Heading, type ViewProps } from "./parts.tsx";
 
 export function Versions({ list, reload }: ViewProps) {
@@ -16,13 +16,13 @@ export function Versions({ list, reload }: ViewProps) {
   const query = { before: before.value || list.version + 1 };
   const { data } = useResource(() => callStaff("GET /v1/knowledge/versions", { query }), String(query.before));
   const compared = useSignal<{ version: number; result: ArticleChanges } | null>(null);
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(articleErrorText);
   const compare = async (version: number) => {
     const result = await callStaff("POST /v1/knowledge/restore", { query: { dry_run: true }, body: { version }, timeoutMs });
     compared.value = { version, result };
   };
   const restore = async (version: number, base: number) => {
-    await callStaff("POST /v1/knowledge/restore", { header: basedOn(base), body: { version }, timeoutMs });
+    await callStaff("POST /v1/knowledge/restore", { header: ifMatchHeader(base), body: { version }, timeoutMs });
     [compared.value, before.value] = [null, 0];
     await reload();
   };

@@ -9,7 +9,7 @@ import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
 import { show } from "./model.ts";
 
-const ROWS = 500;
+const ROWS_MAX = 500;
 const FIELDS = ["title", "text", "language", "url", "units", "services", "questions", "internal"] as const;
 const KINDS = ["removed", "changed", "added"] as const;
 
@@ -37,7 +37,15 @@ export const Failure = ({ text }: { text: string }) =>
     </p>
   ) : null;
 
-export function Check({ label, checked, onChange }: { label: string; checked: boolean; onChange: (checked: boolean) => void }) {
+export function Checkbox({
+  label,
+  checked,
+  onChange,
+}: {
+  label: string;
+  checked: boolean;
+  onChange: (checked: boolean) => void;
+}) {
   return (
     <label class="row">
       <input type="checkbox" checked={checked} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />
@@ -59,7 +67,7 @@ export function Units({ list, units, onChange }: { list: ArticleList; units: str
       </legend>
       <div class="row wraps">
         {all.map((unit) => (
-          <Check
+          <Checkbox
             key={unit}
             label={displayTitle(unit, choices.value?.units.find((known) => known.unit === unit)?.title)}
             checked={units.includes(unit)}
@@ -90,7 +98,7 @@ export function Services({
       </legend>
       <div class="row wraps">
         {all.map((service) => (
-          <Check
+          <Checkbox
             key={service}
             label={serviceTitle(service)}
             checked={services.includes(service)}
@@ -108,12 +116,12 @@ function Group({ title, rows, open }: { title: string; rows: [string, string][];
     <details class="article-changes" open={open}>
       <summary>{title}</summary>
       <ul>
-        {rows.slice(0, ROWS).map(([name, detail], at) => (
+        {rows.slice(0, ROWS_MAX).map(([name, detail], at) => (
           <li key={at}>
             <bdi>{name}</bdi> <span class="soft">{detail}</span>
           </li>
         ))}
-        {rows.length > ROWS && <li class="soft">{t("more", { count: rows.length - ROWS })}</li>}
+        {rows.length > ROWS_MAX && <li class="soft">{t("more", { count: rows.length - ROWS_MAX })}</li>}
       </ul>
     </details>
   );

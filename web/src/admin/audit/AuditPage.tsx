@@ -3,29 +3,29 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { AuditPage as Page } from "../../api/index.ts";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { saveFile } from "../../staff/saveFile.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Entries } from "./Entries.tsx";
 import { tAudit as t } from "./i18n.ts";
-import { explain, FILTERS, type Filters, fetchCsv, queryOf, search } from "./requests.ts";
+import { auditErrorText, FILTERS, type Filters, fetchCsv, queryOf, search } from "./requests.ts";
 import { ACTIONS, actionText, withoutAnnouncements } from "./words.ts";
 
 import "./audit.css";
 
 export default function AuditPage() {
-  const query = queryOf(asked.value);
+  const query = queryOf(urlQuery.value);
   const key = JSON.stringify(query);
   const searches = useSignal(0);
-  const download = useAction(explain);
+  const download = useAction(auditErrorText);
   const save = () => download.run(async () => saveFile(await fetchCsv(query), "audit.csv"));
   return (
-    <Sheet
+    <PagePane
       title={tAdmin("page.audit")}
       class="audit"
       actions={
@@ -37,7 +37,7 @@ export default function AuditPage() {
       <FilterForm isFiltered={Object.keys(query).length > 0} onSearch={() => (searches.value += 1)} />
       {download.error.value && <Notice kind="error">{download.error.value}</Notice>}
       <Results key={`${searches.value}${key}`} query={query} />
-    </Sheet>
+    </PagePane>
   );
 }
 
@@ -48,23 +48,23 @@ function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: (
     const { from, to } = filters;
     isReversed.value = !!from && !!to && to < from;
     if (isReversed.value) return;
-    ask(filters, { step: true });
+    updateQuery(filters, { step: true });
     onSearch();
   };
   const field = (name: keyof Filters) => ({
     name,
-    defaultValue: asked.value[name] ?? "",
+    defaultValue: urlQuery.value[name] ?? "",
     autocomplete: "off",
     spellcheck: false,
   });
   // A link or the back button changes the filters, and what was typed must follow.
   const form = useRef<HTMLFormElement>(null);
-  const { action = "" } = asked.value;
+  const { action = "" } = urlQuery.value;
   useLayoutEffect(() => {
     form.current?.reset();
     const select = form.current?.querySelector("select");
     if (select) select.value = action;
-  }, [asked.value]);
+  }, [urlQuery.value]);
   const actions = [...new Set([...ACTIONS, action])].filter(Boolean).map((value) => ({ value, label: actionText(value) }));
   actions.sort((one, other) => one.label.localeCompare(other.label));
   return (
@@ -100,12 +100,12 @@ function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: (
 function Results({ query }: { query: Filters }) {
   const first = useResource(() => search(query), "");
   const older = useSignal<Page[]>([]);
-  const more = useAction(explain);
+  const more = useAction(auditErrorText);
   const pages = first.data.value ? [first.data.value, ...older.value] : [];
   const entries = withoutAnnouncements(pages.flatMap((page) => page.entries));
   const cursor = pages.at(-1)?.cursor;
   const loadMore = (from: string) => more.run(async () => (older.value = [...older.value, await search(query, from)]));
-  if (first.problem.value) return <Notice kind="error">{explain(first.problem.value.details)}</Notice>;
+  if (first.problem.value) return <Notice kind="error">{auditErrorText(first.problem.value.details)}</Notice>;
   const empty = t(pages.length === 0 ? "loading" : cursor ? "noneYet" : "none");
   return (
     <>

@@ -2,7 +2,7 @@
 
 import type { AuditEntry } from "../../api/index.ts";
 import { language } from "../../i18n/index.ts";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { Link } from "../parts/Link.tsx";
 import { tAudit as t } from "./i18n.ts";
 import { actionText, nameText } from "./words.ts";
@@ -61,7 +61,7 @@ export function Entries({ entries }: { entries: AuditEntry[] }) {
 function Filter({ entry, by }: { entry: AuditEntry; by: "actor" | "action" | "object" }) {
   const value = entry[by];
   return value ? (
-    <Link to={{ ...asked.value, [by]: value }}>
+    <Link to={{ ...urlQuery.value, [by]: value }}>
       <bdi>{by === "action" ? actionText(value) : nameText(value)}</bdi>
     </Link>
   ) : null;

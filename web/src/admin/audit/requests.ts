@@ -3,7 +3,7 @@
 import type { AuditPage, ProblemDetails } from "../../api/index.ts";
 import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import type { Asked } from "../../staff/address.ts";
+import type { UrlQuery } from "../../staff/address.ts";
 import { callStaff, me } from "../../staff/me.ts";
 import { base, Problem } from "../../transport/index.ts";
 
@@ -21,8 +21,8 @@ function startOfDay(date: string, days: number): string {
   return Number.isNaN(start.getTime()) ? date : start.toISOString();
 }
 
-export function queryOf(asked: Asked): Filters {
-  const query: Filters = Object.fromEntries(FILTERS.flatMap((name) => (asked[name] ? [[name, asked[name]]] : [])));
+export function queryOf(params: UrlQuery): Filters {
+  const query: Filters = Object.fromEntries(FILTERS.flatMap((name) => (params[name] ? [[name, params[name]]] : [])));
   if (query.from) query.from = startOfDay(query.from, 0);
   if (query.to) query.to = startOfDay(query.to, 1);
   return query;
@@ -51,6 +51,6 @@ export async function fetchCsv(query: Filters): Promise<Blob> {
   return response.blob().catch(disconnected);
 }
 
-export function explain(problem: ProblemDetails): string {
+export function auditErrorText(problem: ProblemDetails): string {
   return (problem.code === "malformed_query" && serverText(problem.detail ?? "")) || staffErrorText(problem);
 }

@@ -4,7 +4,7 @@ import type { ComponentChildren } from "preact";
 import { fullTime } from "../../i18n/index.ts";
 import { tAdmin as t } from "../i18n.ts";
 import type { Finding, Outcome } from "../model/api.ts";
-import { entrySchema, isSingle } from "../model/center.ts";
+import { entrySchema, isSingleTable } from "../model/center.ts";
 import type { EntryId } from "../model/edits.ts";
 import { withoutPlainSecrets } from "../model/plainSecrets.ts";
 import type { Path } from "../model/values.ts";
@@ -14,7 +14,7 @@ import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { addressOf, Prose } from "../parts/Prose.tsx";
 
-const SHOWN = 20;
+const SHOWN_MAX = 20;
 
 /** `entries` are those that the findings' `edit` indexes refer to. */
 export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entries?: EntryId[] }) {
@@ -38,13 +38,13 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
   );
 }
 
-function Bounded<T>({ items, children }: { items: T[]; children: (item: T) => ComponentChildren }) {
+function TruncatedList<T>({ items, children }: { items: T[]; children: (item: T) => ComponentChildren }) {
   return (
     <ul class="admin-findings">
-      {items.slice(0, SHOWN).map((item, index) => (
+      {items.slice(0, SHOWN_MAX).map((item, index) => (
         <li key={index}>{children(item)}</li>
       ))}
-      {items.length > SHOWN && <li>{t("words.more", { count: items.length - SHOWN })}</li>}
+      {items.length > SHOWN_MAX && <li>{t("words.more", { count: items.length - SHOWN_MAX })}</li>}
     </ul>
   );
 }
@@ -56,7 +56,7 @@ function locate({ edit = -1, key, path }: Finding, entries: EntryId[]): { entry:
   const [section = "", ...rest] = path.replaceAll('"', "").split(".");
   // An agent's name may contain dots.
   const firstKey = rest.findIndex((part, index) => index > 0 && entrySchema(section).properties?.[part]);
-  const end = isSingle(section) ? 0 : section !== "agent" ? 1 : firstKey < 0 ? rest.length : firstKey;
+  const end = isSingleTable(section) ? 0 : section !== "agent" ? 1 : firstKey < 0 ? rest.length : firstKey;
   return { entry: { section, name: rest.slice(0, end).join(".") }, path: rest.slice(end) };
 }
 
@@ -81,7 +81,7 @@ export function Findings({ kind, findings, entries }: { kind: "error" | "warning
   if (findings.length === 0) return null;
   return (
     <div class={`admin-notice ${kind}`}>
-      <Bounded items={findings}>{(finding) => <FindingText finding={finding} entries={entries} />}</Bounded>
+      <TruncatedList items={findings}>{(finding) => <FindingText finding={finding} entries={entries} />}</TruncatedList>
     </div>
   );
 }

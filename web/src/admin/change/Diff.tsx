@@ -3,8 +3,7 @@ import type { TextDiff } from "../model/api.ts";
 import { isTechnical } from "../model/view.ts";
 import { Fold } from "../parts/Fold.tsx";
 
-/** The lines that are rendered; the rest is only counted. */
-const SHOWN = 400;
+const SHOWN_LINES_MAX = 400;
 const SIGNS = { same: " ", added: "+", removed: "-" };
 
 /** As a patch, for pasting into a pull request. */
@@ -33,14 +32,14 @@ export function Diff({ diff }: { diff: TextDiff }) {
     <Fold title={t("change.showText")} reveal={isTechnical.value}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it. */}
       <figure class="admin-diff" tabIndex={0} dir="ltr" aria-label={t("change.diff")}>
-        {rows.slice(0, SHOWN).map(({ kind, text, number, isFirst }, index) => (
+        {rows.slice(0, SHOWN_LINES_MAX).map(({ kind, text, number, isFirst }, index) => (
           <div key={index} class={`${kind} ${isFirst ? "first" : ""}`}>
             <span aria-hidden="true">{number}</span>
             <span>{SIGNS[kind]}</span>
             <code>{text}</code>
           </div>
         ))}
-        {(diff.truncated || rows.length > SHOWN) && <figcaption>{t("change.truncated")}</figcaption>}
+        {(diff.truncated || rows.length > SHOWN_LINES_MAX) && <figcaption>{t("change.truncated")}</figcaption>}
       </figure>
     </Fold>
   );

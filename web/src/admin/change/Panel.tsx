@@ -3,13 +3,13 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, ClockIcon, CloseIcon, DownIcon, EditIcon, ListIcon, WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, entrySchema, isReadOnly } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
-import { type EntryDraft, pathsOf } from "../model/edits.ts";
+import { type EntryDraft, editedPaths } from "../model/edits.ts";
 import { withoutPlainSecrets } from "../model/plainSecrets.ts";
 import { schemaAt } from "../model/schema.ts";
 import { type Path, tomlKey, valueAt } from "../model/values.ts";
@@ -28,7 +28,7 @@ const NOTE_MAX = 400;
 
 export function Panel() {
   const draft = useDraft();
-  const isApplied = (draft.applied.value?.outcome.version ?? -1) >= activeVersion.value && !asked.value["page"];
+  const isApplied = (draft.applied.value?.outcome.version ?? -1) >= activeVersion.value && !urlQuery.value["page"];
   const isPending = draft.entries.value.length > 0;
   if (!isPending && !isApplied && !draft.lostSecrets.value) return null;
   return (
@@ -42,7 +42,7 @@ export function Panel() {
 /** Errors, warnings and conflicts are always shown; the list of changes on request. */
 function Pending({ draft }: { draft: Draft }) {
   const entries = draft.entries.value;
-  const { outcome, entries: checked } = draft.check.value ?? {};
+  const { outcome, entries: checked } = draft.lastCheck.value ?? {};
   const intervening = draft.intervening.value;
   const isOpen = useSignal(false);
   const showsDetails = isOpen.value || draft.hasConflicts.value;
@@ -138,7 +138,7 @@ function EntryChange({ entry }: { entry: EntryDraft }) {
         />
       </div>
       <ul class="admin-words">
-        {pathsOf(entry)
+        {editedPaths(entry)
           .slice(0, section === "flow" ? 1 : undefined)
           .filter((path) => !isImplied(section, path))
           .map((path) => (
@@ -167,7 +167,7 @@ function ConflictChoice({ entry, path }: { entry: EntryDraft; path: Path }) {
         <textarea class="field" readOnly rows={6} aria-label={t("conflict.theirText")} value={String(base["toml"])} />
       )}
       <div class="choices-of-conflict">
-        <Button small onClick={() => draft.keep(entry, path)}>
+        <Button small onClick={() => draft.keepOwnValue(entry, path)}>
           {choice("conflict.mine", values)}
         </Button>
         <Button small onClick={() => draft.revert(entry, path)}>
@@ -178,8 +178,8 @@ function ConflictChoice({ entry, path }: { entry: EntryDraft; path: Path }) {
   );
 }
 
-function verdict(draft: Draft) {
-  const { outcome, problem } = draft.check.value ?? {};
+function draftStatus(draft: Draft) {
+  const { outcome, problem } = draft.lastCheck.value ?? {};
   if (draft.applying.value !== "no") return { Icon: ClockIcon, text: t(`change.${draft.applying.value}`) };
   if (!draft.isChecked.value) return { Icon: ClockIcon, text: t("change.checking") };
   if (problem) return { Icon: WarningIcon, text: errorText(problem.details) };
@@ -194,9 +194,9 @@ function verdict(draft: Draft) {
 }
 
 function Apply({ draft, children }: { draft: Draft; children: ComponentChildren }) {
-  const { Icon, text, isValid, isIncomplete } = verdict(draft);
+  const { Icon, text, isValid, isIncomplete } = draftStatus(draft);
   const isDiscarding = useSignal(false);
-  const diff = draft.check.value?.outcome?.diff;
+  const diff = draft.lastCheck.value?.outcome?.diff;
   const problem = draft.applyProblem.value;
   const discard = () => {
     if (isDiscarding.value) draft.discard();

@@ -6,9 +6,9 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, isReadOnly, noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
+import { activeVersion, isReadOnly, noteVersion, noteVersionIfStale, TIMEOUT_MS } from "../model/center.ts";
 import { errorText } from "../model/words.ts";
-import { go } from "../parts/Link.tsx";
+import { navigate } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { Consequences } from "./Consequences.tsx";
@@ -31,7 +31,7 @@ export function Restore({
   const base = activeVersion.value;
   const request = { header: { "If-Match": String(base) }, timeoutMs: TIMEOUT_MS };
   const preview = useResource(
-    () => onActiveVersion(callStaff(route, { ...request, query: { dry_run: true }, body: { version } })),
+    () => noteVersionIfStale(callStaff(route, { ...request, query: { dry_run: true }, body: { version } })),
     String(base),
   );
   const note = useSignal("");
@@ -40,10 +40,10 @@ export function Restore({
   const apply = async () => {
     const header = { ...request.header, "Idempotency-Key": uid() };
     const body = { version, note: note.value.trim() || undefined };
-    const applied = await onActiveVersion(retryStaff(route, { ...request, header, body }));
+    const applied = await noteVersionIfStale(retryStaff(route, { ...request, header, body }));
     noteVersion(applied.version);
     onClose();
-    go({ page: "versions", version: String(applied.version) });
+    navigate({ page: "versions", version: String(applied.version) });
   };
   return (
     <FormDialog

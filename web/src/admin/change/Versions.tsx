@@ -12,8 +12,8 @@ import { entryKind } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Pager, usePages } from "../parts/Pager.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
 import { Diff } from "./Diff.tsx";
 import { Restore } from "./Restore.tsx";
 import { ChangeList } from "./Words.tsx";
@@ -40,7 +40,7 @@ export function Versions() {
     activeVersion.value,
   );
   return (
-    <Sheet title={t("page.versions")}>
+    <PagePane title={t("page.versions")}>
       <Loaded resource={list}>
         {({ versions }) => (
           <table class="admin-table">
@@ -69,7 +69,7 @@ export function Versions() {
         )}
       </Loaded>
       <Pager pages={pages} next={list.data.value?.cursor} />
-    </Sheet>
+    </PagePane>
   );
 }
 
@@ -91,7 +91,7 @@ export function Version({ version }: { version: number }) {
     </>
   );
   return (
-    <Sheet
+    <PagePane
       title={t("versions.number", { version })}
       parent={<Link to={{ page: "versions" }}>{t("page.versions")}</Link>}
       actions={action}
@@ -119,7 +119,7 @@ export function Version({ version }: { version: number }) {
       {dialog.value && (
         <Restore kind={dialog.value} version={dialog.value === "undo" ? version : target} onClose={() => (dialog.value = null)} />
       )}
-    </Sheet>
+    </PagePane>
   );
 }
 

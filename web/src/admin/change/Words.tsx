@@ -8,7 +8,7 @@ import type { Path, Value } from "../model/values.ts";
 import { entryTitle, pathLabel, valueText } from "../model/words.ts";
 
 /** An import can change thousands of entries. */
-const SHOWN = 50;
+const SHOWN_MAX = 50;
 
 interface KeyChangeProps {
   section: string;
@@ -30,7 +30,7 @@ export function keyChangeText({ section, path, from, to, only }: KeyChangeProps)
   return t(isProse ? "words.changedText" : "words.changed", values);
 }
 
-function sentence({ section, name, key, kind, from, to, secret }: Change): string {
+function changeText({ section, name, key, kind, from, to, secret }: Change): string {
   const entry = entryTitle({ section, name });
   if (!key) return t(`words.entry.${kind}`, { entry });
   const only = secret || section === "flow" ? "fact" : undefined;
@@ -41,10 +41,10 @@ function sentence({ section, name, key, kind, from, to, secret }: Change): strin
 export function ChangeList({ changes, count = changes.length }: { changes: Change[]; count?: number }) {
   return (
     <ul class="admin-words">
-      {changes.slice(0, SHOWN).map((change, index) => (
-        <li key={index}>{sentence(change)}</li>
+      {changes.slice(0, SHOWN_MAX).map((change, index) => (
+        <li key={index}>{changeText(change)}</li>
       ))}
-      {count > SHOWN && <li>{t("words.more", { count: count - SHOWN })}</li>}
+      {count > SHOWN_MAX && <li>{t("words.more", { count: count - SHOWN_MAX })}</li>}
     </ul>
   );
 }

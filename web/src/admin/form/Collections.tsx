@@ -6,7 +6,7 @@ import { CUSTOMER_LANGUAGES, languageName } from "../../i18n/index.ts";
 import { Button, CloseIcon, PlusIcon, UpIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { choicesOf, defaultOf, entryOf } from "../model/schema.ts";
-import { asList, asTable, child, isEmpty, isTable, same, type Value, withKey } from "../model/values.ts";
+import { asList, asTable, child, deepEqual, isEmpty, isTable, type Value, withKey } from "../model/values.ts";
 import { choiceLabel } from "../model/words.ts";
 import { Control } from "./Control.tsx";
 import type { ControlProps } from "./context.ts";
@@ -16,9 +16,9 @@ export const toggled = (list: string[], item: string): string[] =>
   list.includes(item) ? list.filter((other) => other !== item) : [...list, item];
 
 /** Reports a new list. An empty one unsets the key, unless that would bring back a default. */
-export function listChange({ schema, base, onChange }: ControlProps, items: Value[]): void {
+export function emitListChange({ schema, base, onChange }: ControlProps, items: Value[]): void {
   const fallback = defaultOf(schema);
-  if (same(items, asList(base ?? fallback))) onChange(base);
+  if (deepEqual(items, asList(base ?? fallback))) onChange(base);
   else onChange(items.length === 0 && fallback === undefined ? undefined : items);
 }
 
@@ -68,7 +68,11 @@ export function ChoiceList(props: ControlProps) {
   return (
     <div class="admin-checks">
       {choicesOf(entryOf(schema)).map((choice) => (
-        <Checkbox key={choice} checked={selected.includes(choice)} onToggle={() => listChange(props, toggled(selected, choice))}>
+        <Checkbox
+          key={choice}
+          checked={selected.includes(choice)}
+          onToggle={() => emitListChange(props, toggled(selected, choice))}
+        >
           {choiceLabel(choice) + rank(choice)}
         </Checkbox>
       ))}
@@ -83,10 +87,10 @@ export function TextList(props: ControlProps) {
   // Rows that were cleared stay in place until their list changes otherwise, but are not part of the value.
   const typed = useSignal<Value[]>(items);
   const filled = (rows: Value[]) => rows.filter((item) => item !== "");
-  const rows = same(filled(typed.value), items) ? typed.value : items;
+  const rows = deepEqual(filled(typed.value), items) ? typed.value : items;
   const set = (next: Value[]) => {
     typed.value = next;
-    listChange(props, filled(next));
+    emitListChange(props, filled(next));
   };
   return (
     <div class="admin-rows">
@@ -117,7 +121,7 @@ export function KeyedList({ schema, path, value, base, label, onChange }: Contro
   const newName = typed.value.trim();
   const set = (name: string, next: Value | undefined) => {
     const table = withKey(value, name, next);
-    onChange(isEmpty(table) && !same(base, {}) ? undefined : table);
+    onChange(isEmpty(table) && !deepEqual(base, {}) ? undefined : table);
   };
   const canAdd = newName !== "" && child(value, newName) === undefined;
   const add = () => {
@@ -170,20 +174,20 @@ export function TableList(props: ControlProps) {
         <Item
           key={index}
           title={t("form.item", { label, number: index + 1 })}
-          onRemove={() => listChange(props, items.toSpliced(index, 1))}
-          onMoveUp={index > 0 ? () => listChange(props, swapped(index)) : undefined}
+          onRemove={() => emitListChange(props, items.toSpliced(index, 1))}
+          onMoveUp={index > 0 ? () => emitListChange(props, swapped(index)) : undefined}
         >
           <Fields
             schema={entryOf(schema)}
             path={[...path, String(index + 1)]}
             value={item}
             base={asList(base)[index]}
-            onChange={(next) => listChange(props, items.with(index, next))}
+            onChange={(next) => emitListChange(props, items.with(index, next))}
           />
         </Item>
       ))}
       {items.length < (schema.maxItems ?? Number.POSITIVE_INFINITY) && (
-        <Button icon={PlusIcon} aria-label={t("form.addTo", { label })} onClick={() => listChange(props, [...items, {}])}>
+        <Button icon={PlusIcon} aria-label={t("form.addTo", { label })} onClick={() => emitListChange(props, [...items, {}])}>
           {t("form.add")}
         </Button>
       )}

@@ -6,9 +6,9 @@ import type { Path } from "../model/values.ts";
 import { ChoiceList, KeyedList, Localized, TableList, TextList } from "./Collections.tsx";
 import { type ControlProps, FormContext } from "./context.ts";
 import { Holidays, WeekHours } from "./Hours.tsx";
-import { MomentInput, ServerInput, SignatureInput } from "./Mail.tsx";
+import { DateTimeInput, ServerInput, SignatureInput } from "./Mail.tsx";
 import { Reference, ReferenceList, SkillLevels } from "./References.tsx";
-import { AmountInput, ChoiceInput, EitherInput, FlagInput, TextInput } from "./Scalars.tsx";
+import { AmountInput, ChoiceInput, DurationOrWordInput, FlagInput, TextInput } from "./Scalars.tsx";
 import { ApiKey, SecretInput, SecretList } from "./Secrets.tsx";
 
 /** Whether one input takes the field's label. Other controls are labeled as a group. */
@@ -27,7 +27,7 @@ export function Control(props: ControlProps) {
   if (key === "hours.closed") return <Holidays {...props} />;
   if (key === "key.key_sha256") return <ApiKey {...props} />;
   if (["mail.smtp", "channel.smtp", "channel.imap"].includes(key)) return <ServerInput {...props} />;
-  if (key === "channel.since") return <MomentInput {...props} />;
+  if (key === "channel.since") return <DateTimeInput {...props} />;
   if (key === "channel.signature") return <SignatureInput {...props} />;
   if (isSecret(schema)) return schema["x-kind"] === "list" ? <SecretList {...props} /> : <SecretInput {...props} />;
   switch (schema["x-kind"]) {
@@ -39,7 +39,7 @@ export function Control(props: ControlProps) {
     case "size":
       return <AmountInput {...props} />;
     case "either":
-      return <EitherInput {...props} />;
+      return <DurationOrWordInput {...props} />;
     case "localized":
       return <Localized {...props} />;
     case "reference":

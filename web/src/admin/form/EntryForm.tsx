@@ -17,7 +17,7 @@ export function useStored(id: EntryId): Resource<Awaited<ReturnType<typeof readE
 
 /** The errors and warnings of the last dry run that concern this entry. */
 export function findingsOf(draft: Draft, id: EntryId): Pick<FormState, "errors" | "warnings"> {
-  const { outcome, entries = [] } = draft.check.value ?? {};
+  const { outcome, entries = [] } = draft.lastCheck.value ?? {};
   const index = draft.find(id) ? entries.findIndex((entry) => isSameEntry(entry, id)) : -1;
   const own = (findings: Finding[] = []) => findings.filter(({ edit }) => edit === index);
   return { errors: own(draft.errors.value), warnings: own(outcome?.warnings) };

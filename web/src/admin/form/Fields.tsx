@@ -1,27 +1,27 @@
 /** The fields of a table, generated from its schema. */
 
 import { useContext, useEffect, useId, useRef } from "preact/hooks";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { level } from "../model/center.ts";
+import { storageLevel } from "../model/center.ts";
 import { isPlainSecret, withoutPlainSecrets } from "../model/plainSecrets.ts";
 import { isSecret, type Key, keysOf, type Schema, variantOf } from "../model/schema.ts";
-import { child, isEmpty, type Path, same, type Value, type Values, withKey } from "../model/values.ts";
+import { child, deepEqual, isEmpty, type Path, type Value, type Values, withKey } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { groupTitle, isImplied, keyLabel, valueText } from "../model/words.ts";
 import { Fold } from "../parts/Fold.tsx";
 import { Help, Prose } from "../parts/Prose.tsx";
 import { Control, hasOneInput } from "./Control.tsx";
 import { FormContext, findingsAt, type ValueProps } from "./context.ts";
-import { arrange, BASICS, type Group } from "./layout.ts";
+import { BASICS, type Group, groupKeys } from "./layout.ts";
 
 import "./form.css";
 
 /** The address, if it names the field at this path or one within it. Each navigation yields a new object. */
-function linkTo(section: string, path: Path): object | false {
-  const { section: open, field = "" } = asked.value;
-  return open === section && `${field}.`.startsWith(`${path.join(".")}.`) && asked.value;
+function linkTargeting(section: string, path: Path): object | false {
+  const { section: open, field = "" } = urlQuery.value;
+  return open === section && `${field}.`.startsWith(`${path.join(".")}.`) && urlQuery.value;
 }
 
 interface FieldsProps extends Omit<ValueProps, "onChange"> {
@@ -40,7 +40,7 @@ export function Fields({ schema, path, value, base, only, onChange }: FieldsProp
   const set = (name: string, next: Value | undefined) => {
     const changed = withKey(value, name, next);
     const isOtherVariant = variantOf(schema, changed) !== variantOf(schema, value);
-    const obsolete = isOtherVariant ? keys.filter((key) => key.ofVariant && key.name !== name) : [];
+    const obsolete = isOtherVariant ? keys.filter((key) => key.isVariantOnly && key.name !== name) : [];
     onChange(obsolete.reduce((table, key) => withKey(table, key.name, undefined), changed));
   };
   const field = ({ name, schema: own, required }: Key, _: number, group: Key[]) => (
@@ -55,9 +55,9 @@ export function Fields({ schema, path, value, base, only, onChange }: FieldsProp
       onChange={(next) => set(name, next)}
     />
   );
-  const isChanged = ({ name }: Key) => !isNew && !same(child(value, name), child(base, name));
+  const isChanged = ({ name }: Key) => !isNew && !deepEqual(child(value, name), child(base, name));
   const fold = ({ name, keys: own }: Group) => {
-    const link = own.map((key) => linkTo(section, [...path, key.name])).find(Boolean);
+    const link = own.map((key) => linkTargeting(section, [...path, key.name])).find(Boolean);
     const labels = own.map((key) => keyLabel(section, [...path, key.name])).filter((label) => label !== groupTitle(name));
     const reveal = link || own.find(hasError)?.name || own.some(isChanged) || name === "appearance";
     return (
@@ -66,7 +66,7 @@ export function Fields({ schema, path, value, base, only, onChange }: FieldsProp
       </Fold>
     );
   };
-  const groups = arrange(schema, keys.filter(isShown));
+  const groups = groupKeys(schema, keys.filter(isShown));
   return (
     <div class="admin-fields">{groups.flatMap((group) => (group.name === BASICS ? group.keys.map(field) : fold(group)))}</div>
   );
@@ -91,14 +91,14 @@ function Notes({ id, schema, path, hasFields }: { id: string; schema: Schema; pa
       ))}
       <Help section={section} path={path} schema={schema} />
       {findings.some(isPlainSecret) && <p class="soft">{t("secret.plain")}</p>}
-      {(schema["x-level"] ?? 0) > level.value && <p>{t("form.level", { level: schema["x-level"] ?? 0 })}</p>}
+      {(schema["x-level"] ?? 0) > storageLevel.value && <p>{t("form.level", { level: schema["x-level"] ?? 0 })}</p>}
     </div>
   );
 }
 
 /** The address at which the user last typed or clicked. */
-let usedAddress: object | undefined;
-for (const type of ["keydown", "pointerdown", "input"]) addEventListener(type, () => (usedAddress = asked.peek()), true);
+let lastInputAddress: object | undefined;
+for (const type of ["keydown", "pointerdown", "input"]) addEventListener(type, () => (lastInputAddress = urlQuery.peek()), true);
 
 /**
  * Scrolls to the field that a link leads to, and focuses it, unless the user has moved on. A form may load late, and
@@ -109,7 +109,7 @@ function useLinkTarget(link: object | false) {
   useEffect(() => {
     const field = box.current;
     // The effects of inner fields run first, and the innermost one wins.
-    if (!link || link === usedAddress || !field || field.querySelector(".linked")) return;
+    if (!link || link === lastInputAddress || !field || field.querySelector(".linked")) return;
     field.scrollIntoView({ block: field.offsetHeight > innerHeight / 2 ? "start" : "center" });
     (field.querySelector<HTMLElement>("input, select, textarea, button") ?? field).focus({ preventScroll: true });
   }, [link]);
@@ -122,16 +122,18 @@ function Field({ isAlone, ...given }: ValueProps & { required: boolean; isAlone:
   const props = fallback === undefined ? given : { ...given, schema: { ...given.schema, default: fallback } };
   const { schema, path, value, base, required, onChange } = props;
   const id = useId();
-  const link = linkTo(section, path);
+  const link = linkTargeting(section, path);
   const box = useLinkTarget(link);
   const label = keyLabel(section, path);
   const kind = schema["x-kind"];
-  const isChanged = !same(value, base);
+  const isChanged = !deepEqual(value, base);
   const hasFields = kind === "table" || kind === "tables" || kind === "named";
   const hasError = findingsAt(errors, path, true).length > 0;
   const notes = <Notes id={`${id}-notes`} schema={schema} path={path} hasFields={hasFields} />;
   if (kind === "table") {
-    const fields = <Fields {...props} onChange={(table) => onChange(isEmpty(table) && !same(base, {}) ? undefined : table)} />;
+    const fields = (
+      <Fields {...props} onChange={(table) => onChange(isEmpty(table) && !deepEqual(base, {}) ? undefined : table)} />
+    );
     return (
       <div ref={box}>
         {isAlone ? (

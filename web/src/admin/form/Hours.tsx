@@ -6,11 +6,11 @@ import { language } from "../../i18n/index.ts";
 import { Button, CopyIcon, PlusIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { asList } from "../model/values.ts";
-import { Checkbox, listChange, RemoveButton, TextList } from "./Collections.tsx";
+import { Checkbox, emitListChange, RemoveButton, TextList } from "./Collections.tsx";
 import type { ControlProps } from "./context.ts";
 import { type Range, readWeek, type Week, writeWeek } from "./week.ts";
 
-const USUAL: Range = { from: "09:00", to: "17:00" };
+const DEFAULT_RANGE: Range = { from: "09:00", to: "17:00" };
 
 /** 1 January 2024 was a Monday. */
 const dayName = (day: number) => new Intl.DateTimeFormat(language.value, { weekday: "long" }).format(new Date(2024, 0, 1 + day));
@@ -20,7 +20,7 @@ export function WeekHours(props: ControlProps) {
   // The editor must not change while someone types in it.
   const isGraphical = useMemo(() => week !== undefined, []);
   if (!week || !isGraphical) return <TextList {...props} />;
-  const set = (next: Week) => listChange(props, writeWeek(next));
+  const set = (next: Week) => emitListChange(props, writeWeek(next));
   return (
     <div class="admin-week">
       {week.map((ranges, day) => (
@@ -51,7 +51,7 @@ function Day({ name, ranges, onChange }: { name: string; ranges: Range[]; onChan
   const added = { from: ranges.at(-1)?.to ?? "", to: "" };
   return (
     <div class="weekday">
-      <Checkbox checked={ranges.length > 0} onToggle={() => onChange(ranges.length > 0 ? [] : [USUAL])}>
+      <Checkbox checked={ranges.length > 0} onToggle={() => onChange(ranges.length > 0 ? [] : [DEFAULT_RANGE])}>
         {name}
       </Checkbox>
       <div class="admin-rows">
@@ -84,7 +84,7 @@ export function Holidays(props: ControlProps) {
   const dates = asList(props.value).map(String);
   const typed = useSignal("");
   const add = () => {
-    if (typed.value) listChange(props, [...new Set([...dates, typed.value])].sort());
+    if (typed.value) emitListChange(props, [...new Set([...dates, typed.value])].sort());
     typed.value = "";
   };
   return (
@@ -93,7 +93,7 @@ export function Holidays(props: ControlProps) {
         {dates.map((date) => (
           <li key={date} class="chip">
             {date}
-            <RemoveButton label={date} onRemove={() => listChange(props, dates.toSpliced(dates.indexOf(date), 1))} />
+            <RemoveButton label={date} onRemove={() => emitListChange(props, dates.toSpliced(dates.indexOf(date), 1))} />
           </li>
         ))}
       </ul>

@@ -6,7 +6,7 @@ import { RemoveButton, toggled } from "./Collections.tsx";
 import type { ControlProps } from "./context.ts";
 
 /** The common ones among those that the server detects. The file may name any other. */
-const OFFERED =
+const OFFERED_LANGUAGES =
   "ar bg bn ca cs da de el en es et fa fi fr he hi hr hu id it ja ko lt lv nb nl pl pt ro ru sk sl sr sv th tl tr uk ur vi zh";
 
 interface LanguagesProps extends Pick<ControlProps, "label" | "input"> {
@@ -15,7 +15,7 @@ interface LanguagesProps extends Pick<ControlProps, "label" | "input"> {
 }
 
 export function Languages({ codes, label, input, onChange }: LanguagesProps) {
-  const offered = OFFERED.split(" ")
+  const offered = OFFERED_LANGUAGES.split(" ")
     .filter((code) => !codes.includes(code))
     .map((code) => ({ code, name: languageName(code) }))
     .sort((one, other) => one.name.localeCompare(other.name, language.value));

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { Button } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { isHidden, type Value } from "../model/values.ts";
+import { isSecretPlaceholder, type Value } from "../model/values.ts";
 import type { ControlProps } from "./context.ts";
 import { ENCRYPTIONS, PORTS, readServer, type Server, writeServer } from "./mailServer.ts";
 
@@ -12,7 +12,7 @@ export function ServerInput({ path, value, label, input, onChange }: ControlProp
   const protocol = path[0] === "imap" ? "imap" : "smtp";
   const typed = useSignal<{ server: Server; value: Value | undefined } | null>(null);
   const url = String(value ?? "");
-  if (isHidden(value)) {
+  if (isSecretPlaceholder(value)) {
     const address = url.replace(/^\(hidden[^)]*\)\s*(\w+:\/\/)?/, "");
     return (
       <div class="row">
@@ -74,7 +74,7 @@ export function ServerInput({ path, value, label, input, onChange }: ControlProp
 }
 
 /** In the browser's time zone. */
-export function MomentInput({ value, input, onChange }: ControlProps) {
+export function DateTimeInput({ value, input, onChange }: ControlProps) {
   const at = new Date(String(value));
   const local = new Date(at.getTime() - at.getTimezoneOffset() * 60_000);
   return (

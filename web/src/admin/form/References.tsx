@@ -8,15 +8,15 @@ import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, listEntries } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { defaultOf, entryOf } from "../model/schema.ts";
-import { asList, asTable, child, isEmpty, same, type Values, withKey } from "../model/values.ts";
+import { asList, asTable, child, deepEqual, isEmpty, type Values, withKey } from "../model/values.ts";
 import { entryName, errorText, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
-import { Checkbox, listChange, toggled } from "./Collections.tsx";
+import { Checkbox, emitListChange, toggled } from "./Collections.tsx";
 import { type ControlProps, FormContext } from "./context.ts";
 
 /** The entries that a control offers at once. */
-const SHOWN = 20;
+const OPTIONS_MAX = 20;
 const SKILL_LEVELS = [1, 2, 3, 4, 5];
 
 interface Option {
@@ -28,7 +28,11 @@ interface Option {
 function useOptions(section: string, selected: string[], label: string) {
   const draft = useDraft();
   const query = useSignal("");
-  const page = useResource(() => listEntries(section, { q: query.peek(), limit: SHOWN }), section, `${activeVersion} ${query}`);
+  const page = useResource(
+    () => listEntries(section, { q: query.peek(), limit: OPTIONS_MAX }),
+    section,
+    `${activeVersion} ${query}`,
+  );
   // The order must not change while the user selects.
   const initial = useMemo(() => selected, []);
   const { entries = [], built_in = [], total = 0 } = page.data.value ?? {};
@@ -48,7 +52,7 @@ function useOptions(section: string, selected: string[], label: string) {
   const isNone = page.data.value !== null && options.length === 0 && !query.value;
   const search = (
     <>
-      {(total > SHOWN || query.value) && (
+      {(total > OPTIONS_MAX || query.value) && (
         <>
           <SearchField label={t("reference.search", { label })} onSearch={(text) => (query.value = text)} />
           <span class="soft small-text" role="status">
@@ -98,7 +102,7 @@ export function ReferenceList(props: ControlProps) {
       {search}
       <div class="admin-checks">
         {options.map(({ name, label: text }) => (
-          <Checkbox key={name} checked={selected.includes(name)} onToggle={() => listChange(props, toggled(selected, name))}>
+          <Checkbox key={name} checked={selected.includes(name)} onToggle={() => emitListChange(props, toggled(selected, name))}>
             {text}
           </Checkbox>
         ))}
@@ -111,7 +115,7 @@ export function SkillLevels({ value, base, label, onChange }: ControlProps) {
   const { options, search } = useOptions("skill", Object.keys(asTable(value)), label);
   const set = (name: string, level: number | undefined) => {
     const skills = withKey(value, name, level);
-    onChange(isEmpty(skills) && !same(base, {}) ? undefined : skills);
+    onChange(isEmpty(skills) && !deepEqual(base, {}) ? undefined : skills);
   };
   return (
     <div class="admin-rows">

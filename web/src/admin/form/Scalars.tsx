@@ -141,8 +141,7 @@ export function AmountInput({ schema, path, value, label, input, onChange }: Con
   );
 }
 
-/** A duration, or a word such as `off`. */
-export function EitherInput(props: ControlProps) {
+export function DurationOrWordInput(props: ControlProps) {
   const { schema, value, base, onChange } = props;
   const [word = ""] = choicesOf(schema.anyOf?.[1]);
   const isWord = (one: Value | undefined) => String(one).trim().toLowerCase() === word;

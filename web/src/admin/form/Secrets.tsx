@@ -8,7 +8,7 @@ import { Button, EyeIcon, EyeOffIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { useDraft } from "../model/draft.ts";
 import { entryOf } from "../model/schema.ts";
-import { asList, isFileReference, isHidden } from "../model/values.ts";
+import { asList, isFileReference, isSecretPlaceholder } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
 import type { ControlProps } from "./context.ts";
 
@@ -22,7 +22,7 @@ export function SecretInput({ schema, path, value, base, label, required, input,
   useLayoutEffect(() => {
     if (isReplacing.value) box.current?.querySelector<HTMLElement>(".field")?.focus();
   }, [isReplacing.value]);
-  if (isHidden(value) && !isReplacing.value) {
+  if (isSecretPlaceholder(value) && !isReplacing.value) {
     const origin = String(value).replace(/^\(hidden[^)]*\)\s*/, "");
     return (
       <div class="row">
@@ -45,8 +45,8 @@ export function SecretInput({ schema, path, value, base, label, required, input,
     ...input,
     class: "field",
     spellcheck: false,
-    value: isHidden(value) ? "" : String(value ?? ""),
-    placeholder: isHidden(value) ? t("secret.unchanged") : "",
+    value: isSecretPlaceholder(value) ? "" : String(value ?? ""),
+    placeholder: isSecretPlaceholder(value) ? t("secret.unchanged") : "",
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) =>
       onChange(currentTarget.value || (isReplacing.value ? base : undefined)),
   };
@@ -113,7 +113,7 @@ export function SecretList(props: ControlProps) {
 export function ApiKey({ value, onChange }: ControlProps) {
   const draft = useDraft();
   const { busy, error, run } = useAction(errorText);
-  const state = value === undefined ? "key.none" : isHidden(value) ? "key.stored" : "key.new";
+  const state = value === undefined ? "key.none" : isSecretPlaceholder(value) ? "key.stored" : "key.new";
   return (
     <div class="admin-rows">
       <p role="status">{t(state)}</p>

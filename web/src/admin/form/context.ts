@@ -40,10 +40,10 @@ export interface ControlProps extends ValueProps {
 }
 
 /** The findings at a key, and with `below` also those within its value. */
-export function findingsAt(findings: Finding[], path: Path, below: boolean): Finding[] {
+export function findingsAt(findings: Finding[], path: Path, includesNested: boolean): Finding[] {
   const wanted = path.join(".");
   return findings.filter(({ key = "" }) => {
-    const plain = key === "password" && wanted === "password_hash" ? wanted : key.replaceAll('"', "");
-    return plain === wanted || (below && plain.startsWith(`${wanted}.`));
+    const unquoted = key === "password" && wanted === "password_hash" ? wanted : key.replaceAll('"', "");
+    return unquoted === wanted || (includesNested && unquoted.startsWith(`${wanted}.`));
   });
 }

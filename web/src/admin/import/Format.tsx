@@ -28,7 +28,7 @@ const ENCODINGS = [
   ["utf-16le", "UTF-16 LE"],
   ["utf-16be", "UTF-16 BE"],
 ] as const;
-const PASSWORDS: ImportPasswords[] = ["temporary", "single_sign_on", "reset"];
+const PASSWORD_MODES: ImportPasswords[] = ["temporary", "single_sign_on", "reset"];
 
 interface Props {
   job: Job;
@@ -37,7 +37,7 @@ interface Props {
 
 export function Format({ job, preview }: Props) {
   const choices = job.choices.value;
-  const modes = PASSWORDS.filter((mode) => mode !== "single_sign_on" || preview.single_sign_on);
+  const modes = PASSWORD_MODES.filter((mode) => mode !== "single_sign_on" || preview.single_sign_on);
   const isCsv = preview.sheet === undefined;
   const separator = preview.separator === "\t" ? t("format.tab") : `"${preview.separator}"`;
   return (

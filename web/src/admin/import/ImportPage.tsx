@@ -10,7 +10,7 @@ import { me } from "../../staff/index.ts";
 import { Button, DownloadIcon, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
 import { Notice } from "../parts/Notice.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Columns, Format } from "./Format.tsx";
 import { fieldLabel, t } from "./i18n.ts";
 import { Job, KINDS, type Kind } from "./job.ts";
@@ -36,13 +36,13 @@ export default function ImportPage() {
   const job = current.value;
   const [preview, result] = [job.preview.value, job.result.value];
   return (
-    <Sheet title={tAdmin("page.import")} class="import">
+    <PagePane title={tAdmin("page.import")} class="import">
       {result ? (
         <Done job={job} result={result} />
       ) : (
         <>
           <fieldset disabled={job.progress.value !== null}>
-            <Choose job={job} />
+            <FileChooser job={job} />
             {preview && <Format job={job} preview={preview} />}
             {preview && <Columns job={job} preview={preview} />}
           </fieldset>
@@ -51,11 +51,11 @@ export default function ImportPage() {
           {preview && preview.errors.length === 0 && <Apply job={job} invalid={preview.counts.invalid} />}
         </>
       )}
-    </Sheet>
+    </PagePane>
   );
 }
 
-function Choose({ job }: { job: Job }) {
+function FileChooser({ job }: { job: Job }) {
   const template = Object.fromEntries(Object.entries(TEMPLATES[job.kind]).filter(([field]) => isRelevant(field)));
   const counts = job.preview.value?.counts;
   return (

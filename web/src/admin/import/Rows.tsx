@@ -10,10 +10,10 @@ import { isRelevant } from "./templates.ts";
 
 const PAGE_ROWS = 50;
 
-function describe({ column: letter, field, cause, value, message }: ImportProblem): string {
+function describeProblem({ column: letter, field, cause, value, message }: ImportProblem): string {
   const label = field ? fieldLabel(field) : "";
-  const place = letter ? t(label ? "problem.column" : "problem.letter", { letter, field: label }) : label && `${label}:`;
-  return `${place} ${t(`cause.${cause}`, { value, message: quoteNames(serverText(message)) })}`.trim();
+  const location = letter ? t(label ? "problem.column" : "problem.letter", { letter, field: label }) : label && `${label}:`;
+  return `${location} ${t(`cause.${cause}`, { value, message: quoteNames(serverText(message)) })}`.trim();
 }
 
 /** `order` lists fields as the file has them; others follow. */
@@ -48,7 +48,7 @@ export function Rows({ rows, order, label }: { rows: ImportRow[]; order: string[
                   <b>{t(`status.${status}`)}</b>
                   {status === "changed" && <p class="soft">{t("changes", { fields: changed.map(fieldLabel).join(", ") })}</p>}
                   {problems.map((problem) => (
-                    <p key={describe(problem)}>{describe(problem)}</p>
+                    <p key={describeProblem(problem)}>{describeProblem(problem)}</p>
                   ))}
                 </td>
                 {fields.map((field) => (

@@ -7,13 +7,13 @@ import { callStaff, me } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { Problem, request, uid, withRetry } from "../../transport/index.ts";
 import { noteVersion } from "../model/center.ts";
-import { NEW_CAPACITY } from "../sections/NewEntry.tsx";
+import { NEW_AGENT_CAPACITY } from "../sections/NewEntry.tsx";
 import { t } from "./i18n.ts";
 
 export const KINDS = ["agents", "contacts", "responses"] as const;
 export type Kind = (typeof KINDS)[number];
 
-const FILE_BYTES = 10 << 20;
+const FILE_BYTES_MAX = 10 << 20;
 const CONTACT_BATCH = 500;
 const TIMEOUT_MS = 300_000;
 
@@ -52,7 +52,7 @@ export class Job {
   /** Only the newest preview may publish its result. */
   private generation = 0;
   /** It changes only with the preview, so every retry gets the same passwords. */
-  private key = uid();
+  private idempotencyKey = uid();
 
   constructor(kind: Kind) {
     this.kind = kind;
@@ -64,19 +64,19 @@ export class Job {
     this.sheets.value = [];
     this.isReading.value = false;
     this.choices.value = { passwords: this.choices.peek().passwords, columns: {} };
-    const isTooLarge = file.size > FILE_BYTES;
+    const isTooLarge = file.size > FILE_BYTES_MAX;
     const bytes = isTooLarge ? null : await file.arrayBuffer().catch(() => null);
     this.file = bytes && new Blob([bytes], { type: "application/octet-stream" });
-    if (this.file) return this.read();
+    if (this.file) return this.loadPreview();
     this.error.value = t(isTooLarge ? "file.tooLarge" : "file.unreadable");
   }
 
   choose(choices: Partial<Choices>): Promise<void> {
     this.choices.value = { ...this.choices.peek(), ...choices };
-    return this.read();
+    return this.loadPreview();
   }
 
-  private async read(): Promise<void> {
+  private async loadPreview(): Promise<void> {
     this.generation += 1;
     const { generation, kind, file } = this;
     if (!file) return;
@@ -88,7 +88,7 @@ export class Job {
     this.error.value = "";
     const options = { token: me.peek()?.token ?? "", path: { kind }, query, file, timeoutMs: TIMEOUT_MS };
     const preview = await request("POST /v1/admin/import/{kind}/preview", options).catch((problem: unknown) => {
-      if (generation === this.generation) this.error.value = importProblem(problem);
+      if (generation === this.generation) this.error.value = importErrorText(problem);
       return null;
     });
     if (generation !== this.generation) return;
@@ -96,7 +96,7 @@ export class Job {
     if (preview) this.sheets.value = this.preview.value?.sheets ?? [];
     this.isReading.value = false;
     this.skipsInvalid.value = false;
-    this.key = uid();
+    this.idempotencyKey = uid();
   }
 
   async apply(): Promise<void> {
@@ -109,8 +109,8 @@ export class Job {
       if (this.kind === "agents" && result.version) noteVersion(result.version);
     } catch (problem) {
       const isOutdated = problem instanceof Problem && problem.code === "version_conflict";
-      if (isOutdated) await this.read();
-      this.error.value = isOutdated ? t("outdated") : importProblem(problem);
+      if (isOutdated) await this.loadPreview();
+      this.error.value = isOutdated ? t("outdated") : importErrorText(problem);
     } finally {
       this.progress.value = null;
       this.isRetrying.value = false;
@@ -125,7 +125,7 @@ export class Job {
       this.progress.value = start;
       const options = {
         path: { kind: this.kind },
-        header: { "If-Match": String(version), "Idempotency-Key": `${this.key}-${start}` },
+        header: { "If-Match": String(version), "Idempotency-Key": `${this.idempotencyKey}-${start}` },
         body: { rows: rows.slice(start, start + size), passwords: this.choices.peek().passwords },
         timeoutMs: TIMEOUT_MS,
       };
@@ -144,11 +144,11 @@ export class Job {
 function withDefaults(kind: Kind, preview: ImportPreview): ImportPreview {
   if (kind !== "agents") return preview;
   const rows = preview.rows.map((row) =>
-    row.status === "new" ? { ...row, values: { capacity: String(NEW_CAPACITY), ...row.values } } : row,
+    row.status === "new" ? { ...row, values: { capacity: String(NEW_AGENT_CAPACITY), ...row.values } } : row,
   );
   return { ...preview, rows };
 }
 
 /** The server's message names the cause, which a general text would hide. */
-const importProblem = (problem: unknown): string =>
+const importErrorText = (problem: unknown): string =>
   problem instanceof Problem && !problem.retryable && problem.status !== 401 ? serverText(problem.message) : problemText(problem);

@@ -35,7 +35,7 @@ export interface Amount {
 }
 
 /** In the largest unit that divides it, but not one larger than `largest`. */
-function fitted(total: number, largest: Unit, units: Unit[]): Amount {
+function toAmount(total: number, largest: Unit, units: Unit[]): Amount {
   const unit = units.find(({ factor }) => factor <= largest.factor && total % factor === 0) ?? largest;
   return { count: total / unit.factor, unit };
 }
@@ -52,7 +52,7 @@ export function readAmount(value: Value | undefined, units: Unit[]): Amount | un
     if (!last) return undefined;
     total += Number(count.replace(",", ".")) * last.factor;
   }
-  return last && fitted(Math.round(total), last, units);
+  return last && toAmount(Math.round(total), last, units);
 }
 
 /** Text that is not a number is sent unchanged, so that the server's error explains the format. */
@@ -61,6 +61,6 @@ export function writeAmount(typed: string, unit: Unit, units: Unit[]): string | 
   if (!text) return undefined;
   // In "1,000" the comma could separate thousands or decimals.
   if (!/^\d+([.,]\d{0,2})?$/.test(text)) return /[a-z]/i.test(text) ? text : `${text} (${unit.symbol})`;
-  const amount = fitted(Math.round(Number(text.replace(",", ".")) * unit.factor), unit, units);
+  const amount = toAmount(Math.round(Number(text.replace(",", ".")) * unit.factor), unit, units);
   return `${amount.count}${amount.unit.symbol}`;
 }

@@ -7,13 +7,13 @@ import { useDraft } from "./draft.ts";
 import type { EntryDraft, StoredEntry } from "./edits.ts";
 import type { Values } from "./values.ts";
 
-export interface Listed extends StoredEntry {
+export interface CatalogEntry extends StoredEntry {
   title: string;
   values: Values;
 }
 
 /** The first page of a section's entries. */
-export type Catalog = (section: string) => Listed[];
+export type Catalog = (section: string) => CatalogEntry[];
 
 export async function listStored(section: string, query?: Parameters<typeof listEntries>[1]): Promise<StoredEntry[]> {
   const { version, entries } = await listEntries(section, query);

@@ -27,13 +27,13 @@ export const overview = new Resource(async () => {
 export const canFrameWidget = computed(() => overview.data.value?.public_url === firstPublicUrl);
 export const schema = new Resource(async () => (await callStaff("GET /v1/admin/config/schema", {})) as Schema);
 
-const appliedHere = signal(0);
-export const activeVersion = computed(() => Math.max(appliedHere.value, overview.data.value?.version ?? 0));
+const notedVersion = signal(0);
+export const activeVersion = computed(() => Math.max(notedVersion.value, overview.data.value?.version ?? 0));
 export const isReadOnly = computed(() => overview.data.value?.mode === "read-only");
-export const level = computed(() => overview.data.value?.level ?? 0);
+export const storageLevel = computed(() => overview.data.value?.level ?? 0);
 /** The defaults that the schema lacks, because they apply only once an upgrade from 0.6.0 is complete. */
 export function defaultsOf(section: string, hasMessagingApp = false): Values {
-  const on = level.value >= 7;
+  const on = storageLevel.value >= 7;
   if (section === "privacy") return { separate_units: on };
   if (section === "routing") return { balance_load: on, missed_max: on ? 3 : 0 };
   if (section !== "service_defaults") return {};
@@ -42,26 +42,26 @@ export function defaultsOf(section: string, hasMessagingApp = false): Values {
 
 /** Records that this version exists, and reloads what depends on it. */
 export function noteVersion(version: number): void {
-  appliedHere.value = Math.max(appliedHere.peek(), version);
+  notedVersion.value = Math.max(notedVersion.peek(), version);
   void overview.load();
 }
 
 /** Passes on a request's result. If its base was stale, the console learns the active version. */
-export const onActiveVersion = <T>(request: Promise<T>): Promise<T> =>
+export const noteVersionIfStale = <T>(request: Promise<T>): Promise<T> =>
   request.catch((problem) => {
     if (problem instanceof Problem && problem.status === 412) noteVersion((problem.details as Conflict).version);
     throw problem;
   });
 
 /** Loads the overview and keeps it current. Returns a function that stops it. */
-export function followCenter(): () => void {
+export function pollOverview(): () => void {
   void schema.load();
   void overview.load();
   return poll(overview, POLL_MS);
 }
 
 export const sectionSchema = (section: string): Schema => schema.data.value?.properties?.[section] ?? {};
-export const isSingle = (section: string): boolean => sectionSchema(section)["x-kind"] === "table";
+export const isSingleTable = (section: string): boolean => sectionSchema(section)["x-kind"] === "table";
 export const entrySchema = (section: string): Schema => entryOf(sectionSchema(section));
 
 export const listEntries = (section: string, query: { q?: string; cursor?: string; limit?: number } = {}) =>
@@ -92,9 +92,9 @@ export async function findEntry(id: EntryId): Promise<StoredEntry> {
 /** Whether the pending change adds a unit. */
 export const addsUnit = signal(false);
 /** While this holds, forms fill in the unit by themselves and do not mention it. */
-export const hasOneUnit = computed(() => countOf("unit") === 1 && !addsUnit.value && !isTechnical.value);
+export const hasOneUnit = computed(() => entryCount("unit") === 1 && !addsUnit.value && !isTechnical.value);
 
-export const countOf = (section: string): number =>
+export const entryCount = (section: string): number =>
   overview.data.value?.sections.find(({ name }) => name === section)?.count ?? 0;
 
 /** The titles of the first page of services, queues and units by `SECTION NAME`, for texts that have only the name. */

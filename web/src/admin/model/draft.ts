@@ -18,12 +18,12 @@ import {
   toEdit,
   withoutSecrets,
 } from "./edits.ts";
-import { type Path, same, type Values, valueAt } from "./values.ts";
+import { deepEqual, type Path, type Values, valueAt } from "./values.ts";
 
 /** The pause in typing after which the server validates the draft. */
 const CHECK_DELAY_MS = 300;
 
-interface Saved {
+interface SavedDraft {
   entries: EntryDraft[];
   note: string;
   hadSecrets: boolean;
@@ -50,12 +50,12 @@ export class Draft {
   /** Counts the drafts that were applied, so that forms can start afresh. */
   readonly generation = signal(0);
   /** The last dry run, and the entries that its edits refer to. It may be older than the draft. */
-  readonly check = signal<{ input: string; entries: EntryDraft[]; outcome?: Outcome; problem?: Problem } | null>(null);
+  readonly lastCheck = signal<{ input: string; entries: EntryDraft[]; outcome?: Outcome; problem?: Problem } | null>(null);
 
-  readonly base = computed(() => Math.min(...this.entries.value.map(({ version }) => version)));
+  readonly baseVersion = computed(() => Math.min(...this.entries.value.map(({ version }) => version)));
   private readonly edits = computed(() => this.entries.value.map(toEdit));
-  private readonly input = computed(() => JSON.stringify([this.base.value, activeVersion.value, this.edits.value]));
-  readonly isChecked = computed(() => this.check.value?.input === this.input.value);
+  private readonly input = computed(() => JSON.stringify([this.baseVersion.value, activeVersion.value, this.edits.value]));
+  readonly isChecked = computed(() => this.lastCheck.value?.input === this.input.value);
   readonly hasConflicts = computed(() => this.entries.value.some(({ conflicts }) => conflicts.length > 0));
 
   /** Whether a reload would drop something that was typed. */
@@ -67,7 +67,7 @@ export class Draft {
   readonly showsMissing = signal(false);
   /** The errors of the last dry run that the page shows. */
   readonly errors = computed(() => {
-    const { outcome, entries = [] } = this.check.value ?? {};
+    const { outcome, entries = [] } = this.lastCheck.value ?? {};
     return (outcome?.errors ?? []).filter((error) => {
       const entry = entries[error.edit ?? -1];
       return this.showsMissing.value || isReadOnly.value || !entry || !isUnfilled(error, entry);
@@ -82,7 +82,7 @@ export class Draft {
 
   constructor(agent: string) {
     this.store = new Store("sessionStorage", `holdfast.admin.${agent}.`);
-    const saved = this.store.get<Saved>("draft");
+    const saved = this.store.get<SavedDraft>("draft");
     this.entries.value = saved?.entries ?? [];
     this.note.value = saved?.note ?? "";
     this.lostSecrets.value = saved?.hadSecrets ?? false;
@@ -95,8 +95,8 @@ export class Draft {
       addsUnit.value = entries.some(({ section, base }) => section === "unit" && !base);
       const isStillMissing = this.lostSecrets.value && entries.length > 0;
       const hadSecrets = isStillMissing || this.hasSecrets.value;
-      const changed = entries.filter(({ base, values }) => !same(base, values));
-      this.store.set("draft", { entries: changed, note: this.note.value, hadSecrets } satisfies Saved);
+      const changed = entries.filter(({ base, values }) => !deepEqual(base, values));
+      this.store.set("draft", { entries: changed, note: this.note.value, hadSecrets } satisfies SavedDraft);
     });
     const stopChecking = effect(() => {
       if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
@@ -126,7 +126,7 @@ export class Draft {
   }
 
   /** Resolves a conflict in favor of the draft. */
-  keep(id: EntryId, path: Path): void {
+  keepOwnValue(id: EntryId, path: Path): void {
     const entry = this.find(id);
     if (entry) this.replace({ ...entry, conflicts: entry.conflicts.filter((other) => other !== path) });
   }
@@ -150,7 +150,7 @@ export class Draft {
     if (this.applying.peek() !== "no") return;
     this.applying.value = "sending";
     this.applyProblem.value = null;
-    const header = { "If-Match": String(this.base.peek()), "Idempotency-Key": uid() };
+    const header = { "If-Match": String(this.baseVersion.peek()), "Idempotency-Key": uid() };
     const body = { edits: this.edits.peek(), note: this.note.peek().trim() || undefined };
     const keys = this.entries.peek().flatMap(({ name, values }) => {
       const key = this.newKeys.get(String(values?.["key_sha256"]));
@@ -169,7 +169,7 @@ export class Draft {
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       // The next dry run rebases a stale draft, or reports its errors by key.
-      this.check.value = null;
+      this.lastCheck.value = null;
       this.applyProblem.value = problem;
     } finally {
       this.applying.value = "no";
@@ -190,7 +190,7 @@ export class Draft {
 
   /** Keeps only the entries and conflicts that still differ from what is stored. */
   private setEntries(entries: EntryDraft[]): void {
-    const differs = ({ base, values }: EntryDraft, path: Path) => !same(valueAt(base, path), valueAt(values, path));
+    const differs = ({ base, values }: EntryDraft, path: Path) => !deepEqual(valueAt(base, path), valueAt(values, path));
     this.entries.value = entries
       .filter((entry) => differs(entry, []))
       .map((entry) => ({ ...entry, conflicts: entry.conflicts.filter((path) => differs(entry, path)) }));
@@ -198,7 +198,7 @@ export class Draft {
     this.showsMissing.value = false;
     this.intervening.value = null;
     this.applyProblem.value = null;
-    this.check.value = null;
+    this.lastCheck.value = null;
   }
 
   /** Runs one dry run at a time, until the last one matches the draft. */
@@ -210,12 +210,12 @@ export class Draft {
       const [input, entries] = [this.input.peek(), this.entries.peek()];
       try {
         const outcome = await this.dryRun();
-        if (outcome && this.entries.peek().length > 0) this.check.value = { input, entries, outcome };
+        if (outcome && this.entries.peek().length > 0) this.lastCheck.value = { input, entries, outcome };
         else await wait(backoff(attempt));
       } catch (error) {
         const problem = error instanceof Problem ? error : new Problem(0);
         if (problem.retryable) await wait(Math.max(problem.retryAfterMs, backoff(attempt)));
-        else this.check.value = { input, entries, problem };
+        else this.lastCheck.value = { input, entries, problem };
       }
     }
     this.isChecking = false;
@@ -223,7 +223,7 @@ export class Draft {
 
   /** Returns nothing if the draft had to be moved to a newer version first. */
   private async dryRun(): Promise<Outcome | undefined> {
-    const base = this.base.peek();
+    const base = this.baseVersion.peek();
     try {
       return await callStaff("POST /v1/admin/config/changes", {
         query: { dry_run: true },

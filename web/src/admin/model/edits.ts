@@ -5,12 +5,12 @@ import { hasSecret, type Schema, schemaAt } from "./schema.ts";
 import {
   asTable,
   changedPaths,
+  deepEqual,
   isFileReference,
-  isHidden,
+  isSecretPlaceholder,
   isTable,
   overlaps,
   type Path,
-  same,
   tomlKey,
   type Value,
   type Values,
@@ -39,22 +39,22 @@ export interface EntryDraft extends StoredEntry {
 }
 
 /** In a draft, this key of an agent holds a new password. The server hashes it. */
-export const PASSWORD = "password_hash";
+export const PASSWORD_KEY = "password_hash";
 
 export const isSameEntry = (one: EntryId, other: EntryId): boolean => one.section === other.section && one.name === other.name;
 
-export const pathsOf = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
+export const editedPaths = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
 
 /** The errors that say that something is missing, including a rule's action or its sender. */
-const MISSING = /^(is missing|the rule has no effect|requires `from`)/;
+const MISSING_ERROR = /^(is missing|the rule has no effect|requires `from`)/;
 
 /** Whether an error is only about a field that the admin has not reached yet. */
 export function isUnfilled({ key, message }: Finding, { section, base, values }: EntryDraft): boolean {
   if (section === "flow") return false;
   if (!key) return !base && message.startsWith("must have either") && !(values?.["webhook"] && values["mcp"]);
-  const path = (section === "agent" && key === "password" ? PASSWORD : key).split(".");
+  const path = (section === "agent" && key === "password" ? PASSWORD_KEY : key).split(".");
   if (valueAt(base, path) !== undefined) return false;
-  return MISSING.test(message) || (!base && valueAt(values, path.slice(0, 1)) === undefined);
+  return MISSING_ERROR.test(message) || (!base && valueAt(values, path.slice(0, 1)) === undefined);
 }
 
 export function toEdit(draft: EntryDraft): Edit {
@@ -66,10 +66,10 @@ export function toEdit(draft: EntryDraft): Edit {
     const { toml, ...set } = values;
     return { ...edit, toml: String(toml), ...("steps" in set && { set: set as Edit["set"] }) };
   }
-  for (const path of pathsOf(draft)) {
+  for (const path of editedPaths(draft)) {
     const [key, value] = [tomlKey(path), valueAt(values, path)];
     if (value === undefined) edit.unset = [...(edit.unset ?? []), key];
-    else if (section === "agent" && key === PASSWORD) edit.password = String(value);
+    else if (section === "agent" && key === PASSWORD_KEY) edit.password = String(value);
     // The API's schema cannot express a recursive value, so its type stops at a fixed depth.
     else edit.set = { ...edit.set, [key]: value as NonNullable<Edit["set"]>[string] };
   }
@@ -97,16 +97,16 @@ export function rebased(draft: EntryDraft, newer: StoredEntry, changedSecrets: r
   const isDeletedByOne = !draft.values || (draft.base && !newer.base);
   // The steps of a flow refer to each other, so two versions cannot be merged.
   if (isDeletedByOne || draft.section === "flow") {
-    const isChanged = !same(draft.base, newer.base) || changedSecrets.length > 0;
+    const isChanged = !deepEqual(draft.base, newer.base) || changedSecrets.length > 0;
     return { ...moved, conflicts: isChanged ? [[]] : draft.conflicts };
   }
   let values: Value | undefined = newer.base ?? {};
   const conflicts = new Map(draft.conflicts.map((path) => [tomlKey(path), path]));
-  for (const changed of pathsOf(draft)) {
+  for (const changed of editedPaths(draft)) {
     const path = replacedPart(newer.base, changed);
     const [before, theirs, mine] = [draft.base, newer.base, draft.values].map((root) => valueAt(root, path));
     const isSecretChanged = changedSecrets.some((key) => overlaps(key, tomlKey(path)));
-    if ((isSecretChanged || !same(before, theirs)) && !same(theirs, mine)) conflicts.set(tomlKey(path), path);
+    if ((isSecretChanged || !deepEqual(before, theirs)) && !deepEqual(theirs, mine)) conflicts.set(tomlKey(path), path);
     values = withValueAt(values, path, mine);
   }
   return { ...moved, values: asTable(values), conflicts: [...conflicts.values()] };
@@ -114,11 +114,11 @@ export function rebased(draft: EntryDraft, newer: StoredEntry, changedSecrets: r
 
 /** The draft without the secrets that were typed into it, for browser storage. */
 export function withoutSecrets(draft: EntryDraft, entry: Schema): EntryDraft {
-  const isTyped = (secret: Value) => !isHidden(secret) && !isFileReference(secret);
-  const typed = pathsOf(draft).filter((path) => {
+  const isTyped = (secret: Value) => !isSecretPlaceholder(secret) && !isFileReference(secret);
+  const typed = editedPaths(draft).filter((path) => {
     const value = valueAt(draft.values, path);
     // A password that starts like a reference is still a password.
-    return tomlKey(path) === PASSWORD ? value !== undefined : hasSecret(schemaAt(entry, path), value, isTyped);
+    return tomlKey(path) === PASSWORD_KEY ? value !== undefined : hasSecret(schemaAt(entry, path), value, isTyped);
   });
   return typed.reduce(reverted, draft);
 }

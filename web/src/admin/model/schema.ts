@@ -34,8 +34,7 @@ export interface Key {
   name: string;
   schema: Schema;
   required: boolean;
-  /** Whether only the selected variant has it. */
-  ofVariant: boolean;
+  isVariantOnly: boolean;
 }
 
 /** The schema of a list's, map's or section's entries. Any other schema is its own entry. */
@@ -69,19 +68,19 @@ function definitionFor(table: Schema, name: string, variant?: Schema): Schema {
 }
 
 /** The server accepts this key only because existing files have it. */
-const WITHOUT_EFFECT = "with_flow";
+const IGNORED_KEY = "with_flow";
 
 /** The common keys of a table, followed by those of its variant. */
 export function keysOf(table: Schema, values: Value | undefined): Key[] {
   const variant = variantOf(table, values);
   return [table, ...(variant ? [variant] : [])].flatMap((owner) =>
     (owner["x-order"] ?? [])
-      .filter((name) => name !== WITHOUT_EFFECT)
+      .filter((name) => name !== IGNORED_KEY)
       .map((name) => ({
         name,
         schema: definitionFor(table, name, variant),
         required: owner.required?.includes(name) ?? false,
-        ofVariant: owner === variant,
+        isVariantOnly: owner === variant,
       })),
   );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { arrange } from "../form/layout.ts";
+import { groupKeys } from "../form/layout.ts";
 import { keysOf, type Schema } from "./schema.ts";
-import { mentions } from "./settings.ts";
+import { splitMentions } from "./settings.ts";
 
 const text = { "x-kind": "text" };
 const table = (properties: Record<string, Schema>): Schema => ({
@@ -11,7 +11,7 @@ const table = (properties: Record<string, Schema>): Schema => ({
 });
 const service = table({ async: text, keep: text, timers: table({ leave_after: text, absent_after: text }) });
 const root = table({ service: { "x-kind": "named", additionalProperties: service }, privacy: table({ contacts_keep: text }) });
-const parts = (message: string, ...path: string[]) => mentions(root, { section: "service", path }, message).filter(Boolean);
+const parts = (message: string, ...path: string[]) => splitMentions(root, { section: "service", path }, message).filter(Boolean);
 
 test("a message names keys of its own table and of other sections", () => {
   expect(parts("set `contacts_keep` in [privacy]")).toEqual(["set ", { section: "privacy", path: ["contacts_keep"] }]);
@@ -36,7 +36,7 @@ test("a key without a group is advanced, unless it is required or the form is sh
   const declared = { h: { ...text, "x-group": "privacy" }, i: { ...text, "x-group": "basics", "x-position": 1 } };
   const schema = { ...table({ ...undeclared, ...declared }), required: ["a"], "x-groups": ["basics", "privacy"] };
   const layout = (from: number) =>
-    arrange(schema, keysOf(schema, {}).slice(from)).map(({ name, keys }) => `${name}: ${keys.map((key) => key.name).join("")}`);
+    groupKeys(schema, keysOf(schema, {}).slice(from)).map(({ name, keys }) => `${name}: ${keys.map((key) => key.name).join("")}`);
   expect(layout(0)).toEqual(["basics: ia", "privacy: h", "advanced: bcdefg"]);
   expect(layout(6)).toEqual(["basics: igh"]);
 });

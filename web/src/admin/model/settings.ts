@@ -67,7 +67,7 @@ function resolve(root: Schema, at: Setting, written: string): Part {
 }
 
 /** Splits a description or message about the setting `at` into text and what it mentions. */
-export function mentions(root: Schema, at: Setting, text: string): Part[] {
+export function splitMentions(root: Schema, at: Setting, text: string): Part[] {
   const parts = REWRITES.reduce((result, [from, to]) => result.replace(from, to), text).split(/(`[^`]*`|\[\w+\])/);
   return parts.map((part, index) => {
     if (index % 2 === 0) return reworded(part);

@@ -16,8 +16,8 @@ export const asList = (value: Value | undefined): Value[] => (value === undefine
 
 export const asFlag = (value: Value | undefined): boolean => /^\s*(true|yes)\s*$/i.test(String(value));
 
-/** Whether a value is the server's placeholder for a stored secret. */
-export const isHidden = (value: Value | undefined): boolean => typeof value === "string" && value.startsWith("(hidden");
+export const isSecretPlaceholder = (value: Value | undefined): boolean =>
+  typeof value === "string" && value.startsWith("(hidden");
 
 export const isFileReference = (value: Value | undefined): boolean => typeof value === "string" && value.startsWith("file:");
 
@@ -44,12 +44,12 @@ export function withValueAt(root: Value | undefined, path: Path, value: Value | 
 export const isEmpty = (table: Values): boolean => Object.keys(table).length === 0;
 
 /** Compares without regard to the order of keys. */
-export function same(one: Value | undefined, other: Value | undefined): boolean {
+export function deepEqual(one: Value | undefined, other: Value | undefined): boolean {
   if (Array.isArray(one) && Array.isArray(other)) {
-    return one.length === other.length && one.every((item, index) => same(item, other[index]));
+    return one.length === other.length && one.every((item, index) => deepEqual(item, other[index]));
   }
   if (!isTable(one) || !isTable(other)) return one === other;
-  return Object.keys({ ...one, ...other }).every((key) => same(child(one, key), child(other, key)));
+  return Object.keys({ ...one, ...other }).every((key) => deepEqual(child(one, key), child(other, key)));
 }
 
 /**
@@ -57,7 +57,7 @@ export function same(one: Value | undefined, other: Value | undefined): boolean 
  * changes as a whole.
  */
 export function changedPaths(before: Value | undefined, after: Value | undefined, path: Path = []): Path[] {
-  if (same(before, after)) return [];
+  if (deepEqual(before, after)) return [];
   const canDescend = isTable(after) && (isTable(before) || (before === undefined && !isEmpty(after)));
   if (!canDescend) return [path];
   const keys = Object.keys({ ...asTable(before), ...after });

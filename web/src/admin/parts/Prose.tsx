@@ -1,19 +1,19 @@
 /** The server's descriptions and messages, with labels in place of keys. */
 
 import { serverLanguage, serverText } from "../../i18n/server/index.ts";
-import type { Asked } from "../../staff/address.ts";
+import type { UrlQuery } from "../../staff/address.ts";
 import help from "../i18n/forms-en.ts";
 import { tAdmin as t, translatedHelp } from "../i18n.ts";
 import { hasOneUnit, schema as root } from "../model/center.ts";
 import type { Schema } from "../model/schema.ts";
-import { mentions, type Part, type Setting } from "../model/settings.ts";
+import { type Part, type Setting, splitMentions } from "../model/settings.ts";
 import type { Path } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { choiceLabel, keyLabel, sectionTitle } from "../model/words.ts";
 import { Link } from "./Link.tsx";
 
 /** The address of a field. Without the name of an entry, the section's list asks for one. */
-export const addressOf = ({ section, path }: Setting, name = ""): Asked => ({
+export const addressOf = ({ section, path }: Setting, name = ""): UrlQuery => ({
   section,
   ...(name && { name }),
   ...(path.length > 0 && { field: path.join(".") }),
@@ -26,15 +26,15 @@ interface ProseProps extends Partial<Setting> {
   /** The entry that the text is about. */
   name?: string;
   /** Names the settings that it mentions without linking to them. */
-  plain?: boolean;
+  withoutLinks?: boolean;
 }
 
 /** Text in which backticks mark keys and other code. */
-export function Prose({ text, lang, section = "", path = [], name, plain }: ProseProps) {
+export function Prose({ text, lang, section = "", path = [], name, withoutLinks: plain }: ProseProps) {
   const written = (lang ? text : serverText(text)).replace(/\[([^\]]+)\]\([^)]+\)/g, "$1");
   const parts = isTechnical.value
     ? written.split("`").map((part, index) => (index % 2 === 1 ? { code: part } : part))
-    : mentions(root.data.value ?? {}, { section, path }, written);
+    : splitMentions(root.data.value ?? {}, { section, path }, written);
   const render = (part: Part) => {
     if (typeof part === "string") return part;
     if ("code" in part) return <code>{part.code}</code>;
@@ -65,8 +65,8 @@ export function Help({ section, path, schema }: Setting & { schema: Schema }) {
   const lang = own ? document.documentElement.lang : "en";
   return (
     <p class="soft">
-      <Prose plain section={section} path={path} text={own ?? schema.description ?? ""} lang={lang} />{" "}
-      {variant && <Prose plain section={section} text={variant} />}
+      <Prose withoutLinks section={section} path={path} text={own ?? schema.description ?? ""} lang={lang} />{" "}
+      {variant && <Prose withoutLinks section={section} text={variant} />}
     </p>
   );
 }

@@ -9,8 +9,8 @@ import { base, Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { Preview, usePreview } from "./Preview.tsx";
-import { explain, saveFile } from "./requests.ts";
-import { PERSON, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
+import { privacyErrorText, saveFile } from "./requests.ts";
+import { PERSON_KINDS, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
 
 /** The server aborts the response if it fails midway, and then nothing is saved. */
 async function download(body: NewAccessExport): Promise<void> {
@@ -23,12 +23,12 @@ async function download(body: NewAccessExport): Promise<void> {
 }
 
 export function AccessExport() {
-  const subject = subjectOf(PERSON);
+  const subject = subjectOf(PERSON_KINDS);
   return (
     <>
       <h2>{t("export.title")}</h2>
       <p class="soft">{t("export.intro")}</p>
-      <SubjectPicker kinds={PERSON} />
+      <SubjectPicker kinds={PERSON_KINDS} />
       {subject && <Request key={JSON.stringify(subject)} subject={subject} />}
     </>
   );
@@ -37,7 +37,7 @@ export function AccessExport() {
 function Request({ subject }: { subject: Subject }) {
   const preview = usePreview(subject);
   const internal = useSignal(false);
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(privacyErrorText);
   return (
     <>
       <Preview preview={preview} />

@@ -7,7 +7,7 @@ import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { authorText } from "../change/Versions.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, period } from "./parts.tsx";
+import { dateTime, periodText } from "./parts.tsx";
 import { saveFile } from "./requests.ts";
 
 /** The signed payload, as `crates/privacy/src/certificate.rs` defines it. */
@@ -42,7 +42,7 @@ function factsOf(statement: Statement) {
     ["certificate.excluded", statement.excluded_conversations],
     ["certificate.integrations", statement.integrations.join(", ")],
     ["certificate.search", statement.search_pending.join(", ")],
-    ["certificate.residual", residual_period && period(residual_period)],
+    ["certificate.residual", residual_period && periodText(residual_period)],
   ] as const;
   return facts.filter(([, value]) => value);
 }

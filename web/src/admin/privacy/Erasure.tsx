@@ -12,21 +12,21 @@ import { ErasureList } from "./ErasureList.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { Preview, usePreview } from "./Preview.tsx";
 import { ReferenceField } from "./parts.tsx";
-import { explain, useIdempotencyKey } from "./requests.ts";
-import { choose, PERSON, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
+import { privacyErrorText, useIdempotencyKey } from "./requests.ts";
+import { chooseSubject, PERSON_KINDS, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
 
 export function Erasure() {
-  const subject = subjectOf(PERSON);
+  const subject = subjectOf(PERSON_KINDS);
   const accepted = useSignal(0);
   const onAccepted = () => {
     accepted.value += 1;
-    choose();
+    chooseSubject();
   };
   return (
     <>
       <h2>{t("erasure.title")}</h2>
       <p class="soft">{t("erasure.intro")}</p>
-      <SubjectPicker kinds={PERSON} />
+      <SubjectPicker kinds={PERSON_KINDS} />
       {subject && <Request key={JSON.stringify(subject)} subject={subject} onAccepted={onAccepted} />}
       <ErasureList key={accepted.value} />
     </>
@@ -71,7 +71,7 @@ function Confirmation({
   onClose,
 }: RequestProps & { preview: ReturnType<typeof usePreview>; onClose: () => void }) {
   const [reference, typed] = [useSignal(""), useSignal("")];
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(privacyErrorText);
   const header = useIdempotencyKey(reference.value, count);
   const erase = async () => {
     const body = { ...subject, exclude, reference: reference.value.trim(), confirmed_count: count };

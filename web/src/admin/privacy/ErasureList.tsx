@@ -9,8 +9,8 @@ import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { authorText } from "../change/Versions.tsx";
 import { Certificate } from "./Certificate.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, Named, ReadError, Table } from "./parts.tsx";
-import { explain, saveFile, usePolling } from "./requests.ts";
+import { dateTime, ReadError, SubjectLabel, Table } from "./parts.tsx";
+import { privacyErrorText, saveFile, usePolling } from "./requests.ts";
 
 const saveKey = async () => saveFile((await callStaff("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 
@@ -21,7 +21,7 @@ export function ErasureList() {
   const { erasures, cursor: older } = page.data.value ?? {};
   // A partial request resumes when its holds are released.
   usePolling(page, erasures?.some(({ status }) => status !== "complete") ?? false);
-  const { error, run } = useAction(explain);
+  const { error, run } = useAction(privacyErrorText);
   const shown = useSignal<ErasureCertificate | null>(null);
   const show = async (erasure: string) => {
     shown.value = await callStaff("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure } });
@@ -45,7 +45,7 @@ export function ErasureList() {
             <tr key={erasure.id}>
               <td dir="auto">{erasure.reference}</td>
               <td>
-                <Named of={erasure} />
+                <SubjectLabel of={erasure} />
               </td>
               <td>
                 {dateTime(erasure.requested_at)}

@@ -11,22 +11,22 @@ import { Button, Field } from "../../ui/index.tsx";
 import { authorText } from "../change/Versions.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, Named, ReadError, ReferenceField, Table } from "./parts.tsx";
-import { explain, useIdempotencyKey } from "./requests.ts";
-import { choose, PERSON, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
+import { dateTime, ReadError, ReferenceField, SubjectLabel, Table } from "./parts.tsx";
+import { privacyErrorText, useIdempotencyKey } from "./requests.ts";
+import { chooseSubject, PERSON_KINDS, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
 
-const KINDS = [...PERSON, "service" as const];
+const KINDS = [...PERSON_KINDS, "service" as const];
 /** The most rows in the table. A filter finds the others. */
-const SHOWN = 200;
+const ROWS_MAX = 200;
 
 export function Holds() {
   const subject = subjectOf(KINDS);
   const list = useResource(() => callStaff("GET /v1/admin/holds", {}), "");
-  const tooLate = useSignal<string[]>([]);
+  const erasingIds = useSignal<string[]>([]);
   const releasing = useSignal<LegalHold | null>(null);
   const onPlaced = (alreadyErasing: string[]) => {
-    tooLate.value = alreadyErasing;
-    choose();
+    erasingIds.value = alreadyErasing;
+    chooseSubject();
     void list.load();
   };
   const holds = list.data.value?.holds;
@@ -40,27 +40,27 @@ export function Holds() {
       <h2>{t("holds.title")}</h2>
       <p class="soft">{t("holds.intro")}</p>
       <SubjectPicker kinds={KINDS} />
-      {subject && <Place key={JSON.stringify(subject)} subject={subject} onPlaced={onPlaced} />}
-      {tooLate.value.length > 0 && <Notice kind="error">{t("holds.tooLate", { ids: tooLate.value.join(", ") })}</Notice>}
+      {subject && <PlaceHoldForm key={JSON.stringify(subject)} subject={subject} onPlaced={onPlaced} />}
+      {erasingIds.value.length > 0 && <Notice kind="error">{t("holds.tooLate", { ids: erasingIds.value.join(", ") })}</Notice>}
       <h2 class="privacy-heading">{t("holds.active")}</h2>
       <ReadError problem={list.problem.value} />
       {holds?.length === 0 && <p class="soft">{t("holds.none")}</p>}
-      {holds && (holds.length > SHOWN || filter.value) && (
+      {holds && (holds.length > ROWS_MAX || filter.value) && (
         <Field
           type="search"
           label={t("holds.filter")}
-          hint={t("holds.shown", { shown: Math.min(matching.length, SHOWN), total: holds.length })}
+          hint={t("holds.shown", { shown: Math.min(matching.length, ROWS_MAX), total: holds.length })}
           value={filter.value}
           onInput={({ currentTarget }) => (filter.value = currentTarget.value)}
         />
       )}
       {matching.length > 0 && (
         <Table label={t("holds.active")} columns={[t("reference"), t("subject"), t("holds.placed"), t("holds.action")]}>
-          {matching.slice(0, SHOWN).map((hold) => (
+          {matching.slice(0, ROWS_MAX).map((hold) => (
             <tr key={hold.id}>
               <td dir="auto">{hold.reference}</td>
               <td>
-                <Named of={hold} />
+                <SubjectLabel of={hold} />
               </td>
               <td>
                 {dateTime(hold.placed_at)}
@@ -76,7 +76,7 @@ export function Holds() {
         </Table>
       )}
       {releasing.value && (
-        <Release
+        <ReleaseDialog
           hold={releasing.value}
           onClose={() => {
             releasing.value = null;
@@ -88,9 +88,9 @@ export function Holds() {
   );
 }
 
-function Place({ subject, onPlaced }: { subject: Subject; onPlaced: (alreadyErasing: string[]) => void }) {
+function PlaceHoldForm({ subject, onPlaced }: { subject: Subject; onPlaced: (alreadyErasing: string[]) => void }) {
   const reference = useSignal("");
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(privacyErrorText);
   const header = useIdempotencyKey(reference.value);
   const place = async () => {
     const body = { ...subject, reference: reference.value.trim() };
@@ -117,8 +117,8 @@ function Place({ subject, onPlaced }: { subject: Subject; onPlaced: (alreadyEras
   );
 }
 
-function Release({ hold: { id, reference }, onClose }: { hold: LegalHold; onClose: () => void }) {
-  const { busy, error, run } = useAction(explain);
+function ReleaseDialog({ hold: { id, reference }, onClose }: { hold: LegalHold; onClose: () => void }) {
+  const { busy, error, run } = useAction(privacyErrorText);
   const release = async () => {
     await callStaff("DELETE /v1/admin/holds/{hold}", { path: { hold: id } }).catch((problem) => {
       // Another admin, or an attempt whose response was lost, has released it.

@@ -31,7 +31,7 @@ export function usePreview(subject: Subject) {
   return { resource, excluded, exclude, excludesForward, toggle, count: sessions.length - exclude.length };
 }
 
-const marks = ({ forward, verified, open, held }: ErasureCandidate): string =>
+const statusText = ({ forward, verified, open, held }: ErasureCandidate): string =>
   [
     t(forward ? "preview.forward" : verified ? "preview.verified" : "preview.unverified"),
     open && t("preview.open"),
@@ -77,7 +77,7 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
                 <td dir="auto">{[...new Set(conversation.supplied?.map(bareAddress))].join(", ")}</td>
                 <td>{entryName({ section: "service", name: service })}</td>
                 {!hasOneUnit.value && <td>{entryName({ section: "unit", name: unit })}</td>}
-                <td>{marks(conversation)}</td>
+                <td>{statusText(conversation)}</td>
               </tr>
             );
           })}

@@ -1,8 +1,8 @@
 /** Legal holds, erasure requests, retention and subject access exports. */
 
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { tAdmin } from "../i18n.ts";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { AccessExport } from "./AccessExport.tsx";
 import { Erasure } from "./Erasure.tsx";
 import { Holds } from "./Holds.tsx";
@@ -12,23 +12,28 @@ import { Retention } from "./Retention.tsx";
 import "./privacy.css";
 
 const TABS = { erasure: Erasure, export: AccessExport, holds: Holds, retention: Retention };
-const NAMES = Object.keys(TABS) as (keyof typeof TABS)[];
+const TAB_NAMES = Object.keys(TABS) as (keyof typeof TABS)[];
 
 export default function PrivacyPage() {
-  const tab = NAMES.find((name) => name === asked.value["tab"]) ?? "erasure";
+  const tab = TAB_NAMES.find((name) => name === urlQuery.value["tab"]) ?? "erasure";
   const Tab = TABS[tab];
   return (
-    <Sheet title={tAdmin("page.privacy")} class="privacy">
+    <PagePane title={tAdmin("page.privacy")} class="privacy">
       <fieldset class="switch">
         <legend class="unseen">{t("tab.label")}</legend>
-        {NAMES.map((name) => (
+        {TAB_NAMES.map((name) => (
           <label key={name}>
-            <input type="radio" name="privacy-tab" checked={name === tab} onChange={() => ask({ tab: name }, { step: true })} />
+            <input
+              type="radio"
+              name="privacy-tab"
+              checked={name === tab}
+              onChange={() => updateQuery({ tab: name }, { step: true })}
+            />
             {t(`tab.${name}`)}
           </label>
         ))}
       </fieldset>
       <Tab />
-    </Sheet>
+    </PagePane>
   );
 }

@@ -10,15 +10,15 @@ import { entryName } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, period, ReadError, Table } from "./parts.tsx";
-import { explain, usePolling } from "./requests.ts";
+import { dateTime, periodText, ReadError, Table } from "./parts.tsx";
+import { privacyErrorText, usePolling } from "./requests.ts";
 
 export function Retention() {
   const status = useResource(() => callStaff("GET /v1/admin/retention", {}), "");
   const { value } = status.data;
   const isRunning = !!value && !value.paused && (value.pass_requested || (!!value.pass && !value.pass.finished_at));
   usePolling(status, isRunning);
-  const { error, run } = useAction(explain);
+  const { error, run } = useAction(privacyErrorText);
   const write = (request: () => Promise<unknown>) => void run(() => request().then(() => status.load()));
   return (
     <>
@@ -66,8 +66,10 @@ function Rules({ rules }: { rules: RetentionRule[] }) {
       {rules.map(({ kind, service = "", keep, pending }) => (
         <tr key={`${kind} ${service}`}>
           <td>{t(`retention.${kind}`, { service: entryName({ section: "service", name: service }) })}</td>
-          <td>{keep ? period(keep) : t("retention.forever")}</td>
-          <td>{pending && <b>{t("retention.from", { keep: period(pending.keep), time: dateTime(pending.effective_at) })}</b>}</td>
+          <td>{keep ? periodText(keep) : t("retention.forever")}</td>
+          <td>
+            {pending && <b>{t("retention.from", { keep: periodText(pending.keep), time: dateTime(pending.effective_at) })}</b>}
+          </td>
         </tr>
       ))}
     </Table>

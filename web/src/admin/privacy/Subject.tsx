@@ -3,31 +3,31 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { contactDetail, contactName } from "../../contacts/labels.ts";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { inboxAddress } from "../../staff/Frame.tsx";
 import { callStaff, isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { entryName } from "../model/words.ts";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, Named, ReadError } from "./parts.tsx";
+import { dateTime, ReadError, SubjectLabel } from "./parts.tsx";
 
 type Kind = "contact" | "session" | "service";
 export type Subject = { contact_id: string } | { session: string } | { service: string };
 
-export const PERSON: Kind[] = ["contact", "session"];
+export const PERSON_KINDS: Kind[] = ["contact", "session"];
 const SEARCH_LIMIT = 20;
 const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 export function subjectOf(kinds: Kind[]): Subject | null {
-  const { contact, session, service } = asked.value;
+  const { contact, session, service } = urlQuery.value;
   if (contact) return { contact_id: contact };
   if (session) return { session };
   return service && kinds.includes("service") ? { service } : null;
 }
 
-export const choose = (next: Partial<Record<Kind, string>> = {}) =>
-  ask({ contact: "", session: "", service: "", ...next }, { step: true });
+export const chooseSubject = (next: Partial<Record<Kind, string>> = {}) =>
+  updateQuery({ contact: "", session: "", service: "", ...next }, { step: true });
 
 const findContacts = async (q: string) => (q ? (await callStaff("GET /v1/admin/contacts", { query: { q } })).contacts : null);
 
@@ -40,10 +40,10 @@ export function SubjectPicker({ kinds }: { kinds: Kind[] }) {
     if (!isFirst.current) box.current?.querySelector<HTMLElement>("input.field, button")?.focus();
     isFirst.current = false;
   }, [subject === null]);
-  return <div ref={box}>{subject ? <Chosen subject={subject} /> : <Finder kinds={kinds} />}</div>;
+  return <div ref={box}>{subject ? <ChosenSubject subject={subject} /> : <Finder kinds={kinds} />}</div>;
 }
 
-function Chosen({ subject }: { subject: Subject }) {
+function ChosenSubject({ subject }: { subject: Subject }) {
   const id = "contact_id" in subject ? subject.contact_id : "";
   const contact = useResource(() => findContacts(id), id).data.value?.[0];
   return (
@@ -55,10 +55,10 @@ function Chosen({ subject }: { subject: Subject }) {
           </p>
         )}
         <p>
-          <Named of={subject} />
+          <SubjectLabel of={subject} />
         </p>
       </div>
-      <Button small onClick={() => choose()}>
+      <Button small onClick={() => chooseSubject()}>
         {t("find.change")}
       </Button>
     </div>
@@ -69,7 +69,7 @@ function Chosen({ subject }: { subject: Subject }) {
 export function ContactChoice({ id }: { id: string }) {
   const contact = useResource(() => findContacts(id), id).data.value?.[0];
   return (
-    <Button small onClick={() => choose({ contact: id })}>
+    <Button small onClick={() => chooseSubject({ contact: id })}>
       <bdi>{contact ? contactName(contact) : id}</bdi> {contact && <span class="soft">{contactDetail(contact)}</span>}
     </Button>
   );
@@ -84,7 +84,7 @@ function Finder({ kinds }: { kinds: Kind[] }) {
     const text = String(new FormData(form).get("subject")).trim();
     error.value = kind.value === "session" && !ID.test(text) ? t("find.notAnId") : "";
     if (kind.value === "contact") query.value = text;
-    else if (!error.value) choose({ [kind.value]: text });
+    else if (!error.value) chooseSubject({ [kind.value]: text });
   };
   const contacts = kind.value === "contact" ? data.value : null;
   return (
@@ -112,7 +112,7 @@ function Finder({ kinds }: { kinds: Kind[] }) {
         {contacts && t("find.count", { count: contacts.length })}
       </p>
       {contacts?.map((contact) => (
-        <Button key={contact.contact_id} class="privacy-hit" onClick={() => choose({ contact: contact.contact_id })}>
+        <Button key={contact.contact_id} class="privacy-hit" onClick={() => chooseSubject({ contact: contact.contact_id })}>
           <b dir="auto">{contactName(contact)}</b> <span class="soft cut">{contactDetail(contact)}</span>
         </Button>
       ))}
@@ -130,7 +130,7 @@ function Conversations({ query }: { query: string }) {
     <>
       {found.length > 0 && <p class="soft">{t("find.conversations")}</p>}
       {found.map(({ session, contact, service, started }) => (
-        <Button key={session} class="privacy-hit" onClick={() => choose({ session })}>
+        <Button key={session} class="privacy-hit" onClick={() => chooseSubject({ session })}>
           <b dir="auto">{contact["name"] ?? t("kind.session")}</b>{" "}
           <span class="soft cut">
             {dateTime(started)} · {entryName({ section: "service", name: service })}

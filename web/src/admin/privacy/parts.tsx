@@ -9,15 +9,15 @@ import { isTechnical } from "../model/view.ts";
 import { valueText } from "../model/words.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { explain } from "./requests.ts";
+import { privacyErrorText } from "./requests.ts";
 
 export const dateTime = (at: string): string =>
   new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short" }).format(new Date(at));
 
-export const period = (duration: string): string => valueText({ "x-kind": "duration" }, duration);
+export const periodText = (duration: string): string => valueText({ "x-kind": "duration" }, duration);
 
 export const ReadError = ({ problem }: { problem: Problem | null }) =>
-  problem && <Notice kind="error">{explain(problem.details)}</Notice>;
+  problem && <Notice kind="error">{privacyErrorText(problem.details)}</Notice>;
 
 /** A table that scrolls sideways on a narrow screen. */
 export function Table({ label, columns, children }: { label: string; columns: string[]; children: ComponentChildren }) {
@@ -44,8 +44,7 @@ export const SessionLink = ({ session, children }: { session: string; children: 
   <a href={inboxAddress({ view: "all", open: session })}>{children}</a>
 );
 
-/** What a hold or an erasure request names. */
-export function Named({
+export function SubjectLabel({
   of: { session, contact_id, service },
 }: {
   of: { session?: string; contact_id?: string; service?: string };

@@ -15,7 +15,7 @@ const ERRORS: Partial<Record<ErrorCode, Parameters<typeof t>[0]>> = {
   backfill_running: "error.backfill",
 };
 
-export function explain(problem: ProblemDetails): string {
+export function privacyErrorText(problem: ProblemDetails): string {
   const key = problem.code && ERRORS[problem.code];
   return key ? t(key) : staffErrorText(problem);
 }

@@ -10,7 +10,7 @@ import { isAdmin } from "../../staff/me.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { type Draft, type Library, NEW, reason } from "./library.ts";
+import { type Draft, type Library, NEW_DRAFT_KEY, saveErrorText } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
 /** Drops blank texts, and replaces a blank shortcut or category with null. */
@@ -22,7 +22,7 @@ const trimmed = ({ shortcut, category, units, text, effects }: Wording): Wording
   effects,
 });
 
-const blank = (): Wording => ({
+const blankWording = (): Wording => ({
   shortcut: null,
   category: null,
   units: choices.value?.units.map(({ unit }) => unit) ?? [],
@@ -41,43 +41,43 @@ interface EditorProps {
  * Saves a response with the wording given in `to`. A null wording deletes the response. Returns the error
  * text, or "" on success.
  */
-async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
+async function saveResponse({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
   if (to && Object.keys(to.text).length === 0 && stepsOf(to.effects).length === 0) return t("text.needed");
   if (to && !to.units?.length && !isAdmin.value) return t("units.needed");
-  const called = name === NEW ? draft.name.trim() : name;
-  if (await library.change(called, draft.from, to)) {
-    library.keep(name, null);
-    saved.value = called;
-    if (open.value === name) open.value = to && called;
+  const savedName = name === NEW_DRAFT_KEY ? draft.name.trim() : name;
+  if (await library.change(savedName, draft.from, to)) {
+    library.setDraft(name, null);
+    saved.value = savedName;
+    if (open.value === name) open.value = to && savedName;
     return "";
   }
-  if (name === NEW) return t("name.taken", { name: called });
+  if (name === NEW_DRAFT_KEY) return t("name.taken", { name: savedName });
   const from = library.entry(name)?.wording ?? null;
-  library.keep(name, { ...draft, from });
+  library.setDraft(name, { ...draft, from });
   return from ? t("changed", { text: Object.values(from.text).map(preview).join(" · ") }) : t("deleted");
 }
 
 export function Editor(props: EditorProps) {
   const { library, name, open, saved } = props;
   const [entry, typed] = [library.entry(name), library.drafts.value.get(name)];
-  const draft = typed ?? { name, wording: entry?.wording ?? blank(), from: entry?.wording ?? null };
-  const [trouble, isBusy, isSure] = [useSignal(""), useSignal(false), useSignal(false)];
+  const draft = typed ?? { name, wording: entry?.wording ?? blankWording(), from: entry?.wording ?? null };
+  const [error, isBusy, isConfirmingDelete] = [useSignal(""), useSignal(false), useSignal(false)];
   const keep = (next: Draft | null) => {
-    trouble.value = "";
+    error.value = "";
     saved.value = null;
-    library.keep(name, next);
+    library.setDraft(name, next);
   };
   const send = async (to: Wording | null) => {
     if (isBusy.value) return;
     isBusy.value = true;
-    trouble.value = await store(props, draft, to).catch(reason);
+    error.value = await saveResponse(props, draft, to).catch(saveErrorText);
     isBusy.value = false;
   };
   const remove = () => {
-    if (isSure.value) void send(null);
-    isSure.value = !isSure.value;
+    if (isConfirmingDelete.value) void send(null);
+    isConfirmingDelete.value = !isConfirmingDelete.value;
   };
-  const isForeign = entry?.editable === false;
+  const isReadOnly = entry?.editable === false;
   return (
     <form
       aria-busy={isBusy}
@@ -111,8 +111,8 @@ export function Editor(props: EditorProps) {
           }}
         />
       </div>
-      <fieldset disabled={isForeign || isBusy.value}>
-        {name === NEW && (
+      <fieldset disabled={isReadOnly || isBusy.value}>
+        {name === NEW_DRAFT_KEY && (
           <Field
             label={t("name")}
             required
@@ -122,12 +122,12 @@ export function Editor(props: EditorProps) {
         )}
         <Fields wording={draft.wording} onChange={(change) => keep({ ...draft, wording: { ...draft.wording, ...change } })} />
       </fieldset>
-      {trouble.value && (
+      {error.value && (
         <p class="refusal" role="alert">
-          {trouble}
+          {error}
         </p>
       )}
-      {isForeign ? (
+      {isReadOnly ? (
         <p class="soft">{t("foreign")}</p>
       ) : (
         <div class="row wraps">
@@ -143,8 +143,8 @@ export function Editor(props: EditorProps) {
             {saved.value === name && t("saved")}
           </span>
           {entry && (
-            <Button bare={!isSure.value} onClick={remove}>
-              {t(isSure.value ? "delete.sure" : "delete")}
+            <Button bare={!isConfirmingDelete.value} onClick={remove}>
+              {t(isConfirmingDelete.value ? "delete.sure" : "delete")}
             </Button>
           )}
         </div>

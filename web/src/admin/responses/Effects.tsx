@@ -1,7 +1,7 @@
 /** The fields that make a response a macro. */
 
 import type { ResponseEffects } from "../../api/index.ts";
-import { agentName, availableTags, choices, isLarge, queueTitle } from "../../staff/choices.ts";
+import { agentName, availableTags, choices, isLargeCenter, queueTitle } from "../../staff/choices.ts";
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { stepLabel } from "../../staff/macros/steps.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
@@ -61,7 +61,7 @@ export function Effects({ effects, onChange }: { effects: ResponseEffects; onCha
         ))}
       </div>
       <div class="pair">
-        {then === "complete" ? null : isLarge.value ? (
+        {then === "complete" ? null : isLargeCenter.value ? (
           <ColleagueField label={t("assign")} choices={targets} chosen={title} onChange={assign} />
         ) : (
           <Field

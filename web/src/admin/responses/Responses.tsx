@@ -4,8 +4,8 @@ import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { ResponseEntry } from "../../api/index.ts";
 import { fold } from "../../i18n/fold.ts";
-import { ask, asked } from "../../staff/address.ts";
-import { learnChoices } from "../../staff/choices.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
+import { loadChoices } from "../../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
 import { stepLabel, stepsOf } from "../../staff/macros/steps.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
@@ -13,32 +13,32 @@ import { Store } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Editor } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { Library, NEW, reason } from "./library.ts";
+import { Library, NEW_DRAFT_KEY, saveErrorText } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
 import "./responses.css";
 
 const Articles = deferred(async () => (await import("../articles/Articles.tsx")).Articles);
 
-const showsArticles = () => asked.value["tab"] === "articles";
+const showsArticles = () => urlQuery.value["tab"] === "articles";
 
 export function Responses() {
-  const who = me.value;
-  return who ? <Page key={who.agent} who={who} /> : <SignIn />;
+  const user = me.value;
+  return user ? <Page key={user.agent} user={user} /> : <SignIn />;
 }
 
-function Page({ who }: { who: Me }) {
-  const library = useMemo(() => new Library(who.agent), []);
+function Page({ user }: { user: Me }) {
+  const library = useMemo(() => new Library(user.agent), []);
   const open = useSignal<string | null>([...library.drafts.peek().keys()].at(-1) ?? null);
   const saved = useSignal<string | null>(null);
-  const trouble = useSignal("");
+  const error = useSignal("");
   const load = async () => {
-    await learnChoices();
-    trouble.value = await library.load().then(() => "", reason);
+    await loadChoices();
+    error.value = await library.load().then(() => "", saveErrorText);
   };
   const socket = useMemo(
     () =>
-      new StaffSocket(who, {
+      new StaffSocket(user, {
         store: new Store("sessionStorage", "holdfast.responses."),
         onFrame: () => {},
         onConnect: () => void load(),
@@ -65,7 +65,7 @@ function Page({ who }: { who: Me }) {
           <List library={library} open={open} />
         ) : (
           <p class="empty" role="alert">
-            {trouble}
+            {error}
           </p>
         )}
         <div class="leaf">
@@ -83,7 +83,11 @@ function Page({ who }: { who: Me }) {
 
 function Tabs() {
   const tab = (name: string, label: string) => (
-    <button type="button" aria-pressed={showsArticles() === (name !== "")} onClick={() => ask({ tab: name }, { step: true })}>
+    <button
+      type="button"
+      aria-pressed={showsArticles() === (name !== "")}
+      onClick={() => updateQuery({ tab: name }, { step: true })}
+    >
       {label}
     </button>
   );
@@ -95,7 +99,7 @@ function Tabs() {
   );
 }
 
-const words = ({ name, wording }: ResponseEntry) =>
+const searchText = ({ name, wording }: ResponseEntry) =>
   fold([name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" "));
 const byCategory = (one: ResponseEntry, other: ResponseEntry) =>
   (one.wording.category ?? "").localeCompare(other.wording.category ?? "") || one.name.localeCompare(other.name);
@@ -103,7 +107,7 @@ const byCategory = (one: ResponseEntry, other: ResponseEntry) =>
 function List({ library, open }: { library: Library; open: Signal<string | null> }) {
   const typed = useSignal("");
   const wanted = fold(typed.value);
-  const found = (library.entries.value?.responses ?? []).filter((entry) => words(entry).includes(wanted)).sort(byCategory);
+  const found = (library.entries.value?.responses ?? []).filter((entry) => searchText(entry).includes(wanted)).sort(byCategory);
   return (
     <div class="entries">
       <Tabs />
@@ -120,7 +124,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
         <Button
           icon={PlusIcon}
           onClick={() => {
-            open.value = NEW;
+            open.value = NEW_DRAFT_KEY;
           }}
         >
           {t("new")}

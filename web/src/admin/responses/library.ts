@@ -20,24 +20,26 @@ export interface Draft {
 }
 
 /** A new response has no name yet, so its draft is stored under this key. */
-export const NEW = "";
+export const NEW_DRAFT_KEY = "";
 /**
  * The maximum number of attempts to save a response. The request is retried after a version conflict or a
  * retryable error.
  */
-const TRIES = 6;
+const SAVE_ATTEMPTS_MAX = 6;
 
 /**
  * Returns the text to show for an error. For an invalid template, returns the server's description of the
  * mistake.
  */
-export function reason(problem: unknown): string {
+export function saveErrorText(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
   return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
 }
 
-const spelled = (one: Wording | null) =>
-  JSON.stringify(one && [one.shortcut, one.category, one.units, Object.entries(one.text).sort(), stepsOf(one.effects)]);
+const serializeWording = (wording: Wording | null) =>
+  JSON.stringify(
+    wording && [wording.shortcut, wording.category, wording.units, Object.entries(wording.text).sort(), stepsOf(wording.effects)],
+  );
 
 export class Library {
   readonly entries = signal<ResponseEntries | null>(null);
@@ -54,7 +56,7 @@ export class Library {
     return this.entries.value?.responses.find((one) => one.name === name);
   }
 
-  keep(name: string, draft: Draft | null): void {
+  setDraft(name: string, draft: Draft | null): void {
     const drafts = new Map(this.drafts.value);
     if (draft) drafts.set(name, draft);
     else drafts.delete(name);
@@ -77,14 +79,14 @@ export class Library {
     for (let attempt = 0; ; attempt += 1) {
       try {
         await this.load();
-        const stored = spelled(this.entry(name)?.wording ?? null);
-        if (stored === spelled(to)) return true;
-        if (stored !== spelled(from)) return false;
+        const stored = serializeWording(this.entry(name)?.wording ?? null);
+        if (stored === serializeWording(to)) return true;
+        if (stored !== serializeWording(from)) return false;
         await this.#write(name, to);
         return true;
       } catch (problem) {
-        const isWorthIt = problem instanceof Problem && (problem.retryable || problem.code === "version_conflict");
-        if (!isWorthIt || attempt + 1 >= TRIES) throw problem;
+        const shouldRetry = problem instanceof Problem && (problem.retryable || problem.code === "version_conflict");
+        if (!shouldRetry || attempt + 1 >= SAVE_ATTEMPTS_MAX) throw problem;
         await wait(backoff(attempt));
       }
     }

@@ -16,12 +16,12 @@ import { Notice } from "../parts/Notice.tsx";
 import { tRules as t } from "./i18n.ts";
 
 const PERIOD_MS = 30 * 86_400_000;
-const EXAMPLES = 10;
-const START = { total: 0, matched: 0, answered: 0, examples: [] as string[], progress: 0, isDone: false };
+const EXAMPLES_MAX = 10;
+const EMPTY_RESULT = { total: 0, matched: 0, answered: 0, examples: [] as string[], progress: 0, isDone: false };
 
 export function Backtest({ name, rule }: { name: string; rule: Values }) {
   const draft = useDraft();
-  const result = useSignal<typeof START | null>(null);
+  const result = useSignal<typeof EMPTY_RESULT | null>(null);
   const error = useSignal("");
   /** Only the newest run may continue. */
   const runs = useRef(0);
@@ -38,10 +38,10 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
     const [from = "", to = ""] = [PERIOD_MS, 0].map((ago) => new Date(clock.now() - ago).toISOString());
     const body = { edits: draft.entries.peek().map(toEdit), from, to, cursor: null as string | null };
     try {
-      for (result.value = START; result.value?.isDone === false;) {
+      for (result.value = EMPTY_RESULT; result.value?.isDone === false;) {
         const page = await retryStaff("POST /v1/admin/rules/backtest", { body, timeoutMs: TIMEOUT_MS });
         if (run !== runs.current) return;
-        const [sum, own]: [typeof START, (typeof page.rules)[number]?] = [
+        const [sum, own]: [typeof EMPTY_RESULT, (typeof page.rules)[number]?] = [
           result.value,
           page.rules.find((one) => one.name === name),
         ];
@@ -50,7 +50,7 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
           total: sum.total + page.conversations,
           matched: sum.matched + (own?.matched ?? 0),
           answered: sum.answered + (own?.answered ?? 0),
-          examples: [...sum.examples, ...(own?.examples ?? [])].slice(0, EXAMPLES),
+          examples: [...sum.examples, ...(own?.examples ?? [])].slice(0, EXAMPLES_MAX),
           progress: page.progress,
           isDone: !page.cursor,
         };
@@ -63,7 +63,7 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
       );
     }
   };
-  const { total, matched, answered, examples, progress, isDone } = result.value ?? START;
+  const { total, matched, answered, examples, progress, isDone } = result.value ?? EMPTY_RESULT;
   const isRunning = result.value !== null && !isDone;
   return (
     <div class="rule-test">

@@ -1,7 +1,7 @@
 /** One rule as when, if and then. It shows only the conditions and actions that the rule uses. */
 
 import { useSignal } from "@preact/signals";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { RemoveButton } from "../form/Collections.tsx";
 import { EntryForm } from "../form/EntryForm.tsx";
@@ -15,15 +15,15 @@ import { Link } from "../parts/Link.tsx";
 import { Backtest } from "./Backtest.tsx";
 import { Assignees, CommaList, LanguageList, Reply, TagList } from "./controls.tsx";
 import { tRules as t } from "./i18n.ts";
-import { ACTIONS, CONDITIONS, NAMED, sentence } from "./sentence.ts";
+import { ACTIONS, CONDITIONS, REFERENCED_SECTIONS, ruleSentence } from "./sentence.ts";
 
 import "./rules.css";
 
 const CONTROLS = { languages: LanguageList, words: CommaList, from: CommaList, add_tags: TagList, assign: Assignees, say: Reply };
 /** The parts that only some triggers allow. */
-const TRIGGERS: Record<string, string[]> = { words: ["message"], snooze: ["message", "entered"] };
+const TRIGGERS_BY_PART: Record<string, string[]> = { words: ["message"], snooze: ["message", "entered"] };
 /** What adding a part sets. The others start empty. */
-const FIRST_VALUES: Record<string, Values> = {
+const INITIAL_VALUES: Record<string, Values> = {
   verified: { verified: true },
   sender: { sender: "machine" },
   assignment: { assignment: "unassigned" },
@@ -37,11 +37,11 @@ interface RuleProps {
 }
 
 export default function RuleEditor({ stored, values }: RuleProps) {
-  const catalog = useCatalog(...NAMED);
+  const catalog = useCatalog(...REFERENCED_SECTIONS);
   return (
     <div class="rule-editor">
       <div class="rule-summary">
-        <p dir="auto">{catalog && sentence(values, catalog)}</p>
+        <p dir="auto">{catalog && ruleSentence(values, catalog)}</p>
         <Backtest name={stored.name} rule={values} />
       </div>
       <EntryForm stored={stored} only={["title", "when"]} />
@@ -61,20 +61,20 @@ function Parts({ kind, keys, stored, values }: RuleProps & { kind: "if" | "do"; 
   const draft = useDraft();
   // A part stays while it is emptied. The address names the part that has the focus.
   const kept = useSignal<string[]>([]);
-  const shown = keys.filter((key) => key in values || key === asked.value["field"] || kept.value.includes(key));
+  const shown = keys.filter((key) => key in values || key === urlQuery.value["field"] || kept.value.includes(key));
   // A rule on the language usually chooses a team, so that part is offered first.
-  const wantsTeam = kind === "do" && shown.length === 0 && asked.value["field"] === "languages";
+  const wantsTeam = kind === "do" && shown.length === 0 && urlQuery.value["field"] === "languages";
   if (wantsTeam) shown.push("queue");
   if (shown.some((key) => !kept.value.includes(key))) kept.value = shown;
   const isOffered = (key: string) =>
-    TRIGGERS[key]?.includes(String(values["when"])) ?? (isTechnical.value || (key !== "if" && key !== "set"));
+    TRIGGERS_BY_PART[key]?.includes(String(values["when"])) ?? (isTechnical.value || (key !== "if" && key !== "set"));
   const add = (key: string) => {
-    draft.put(stored, { ...values, ...FIRST_VALUES[key] });
-    ask({ field: key });
+    draft.put(stored, { ...values, ...INITIAL_VALUES[key] });
+    updateQuery({ field: key });
   };
   const remove = (key: string) => {
     draft.put(stored, withKey(values, key, undefined));
-    ask({ field: "" });
+    updateQuery({ field: "" });
     kept.value = shown.filter((other) => other !== key);
   };
   return (

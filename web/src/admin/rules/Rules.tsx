@@ -4,22 +4,22 @@ import { useSignal } from "@preact/signals";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { BellIcon, Button, CloseIcon, GlobeIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
-import { type Listed, useCatalog } from "../model/catalog.ts";
+import { type CatalogEntry, useCatalog } from "../model/catalog.ts";
 import { sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { nameFrom } from "../model/name.ts";
 import { asFlag, type Values } from "../model/values.ts";
 import { errorText, sectionTitle } from "../model/words.ts";
-import { go, Link } from "../parts/Link.tsx";
+import { Link, navigate } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Help } from "../parts/Prose.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
 import { Tile } from "../parts/Tile.tsx";
 import { NewEntry, unusedEntry } from "../sections/NewEntry.tsx";
 import { Backtest } from "./Backtest.tsx";
-import { splitList, tagNamed } from "./controls.tsx";
+import { findOrAddTag, splitList } from "./controls.tsx";
 import { tRules as t } from "./i18n.ts";
-import { NAMED, sentence } from "./sentence.ts";
+import { REFERENCED_SECTIONS, ruleSentence } from "./sentence.ts";
 import { useRules } from "./stored.ts";
 
 import "./rules.css";
@@ -37,7 +37,7 @@ const EXAMPLES = [
 export default function Rules() {
   const draft = useDraft();
   const { stored, rules, order } = useRules();
-  const catalog = useCatalog(...NAMED);
+  const catalog = useCatalog(...REFERENCED_SECTIONS);
   const isNaming = useSignal(false);
   const { error, run } = useAction(errorText);
   const create = async (title: string, values: Values) => {
@@ -47,21 +47,21 @@ export default function Rules() {
   };
   // A left message or a bot's conversation enters the inbox after its message, so sharing needs a second rule.
   const createRefunds = async () => {
-    const tags = [await tagNamed(draft, t("example.refunds.tag"))];
+    const tags = [await findOrAddTag(draft, t("example.refunds.tag"))];
     await create(t("example.refunds.first"), { when: "message", words: splitList(t("example.refunds.words")), add_tags: tags });
     return create(t("example.refunds.second"), { when: "entered", has_tags: tags, order: order + 10 });
   };
   const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
-    if (id === "share") return go({ section: "queue", field });
+    if (id === "share") return navigate({ section: "queue", field });
     // The title is also the note that the supervisor gets.
     const title = t(id === "overdue" ? "example.overdue.title" : `example.${id}`);
-    go({ section, name: await (id === "refunds" ? createRefunds() : create(title, values)), field });
+    navigate({ section, name: await (id === "refunds" ? createRefunds() : create(title, values)), field });
   };
-  const move = (rule: Listed, to: number) => {
+  const move = (rule: CatalogEntry, to: number) => {
     const moved = rules.filter((other) => other !== rule).toSpliced(to, 0, rule);
     for (const [index, one] of moved.entries()) draft.put(one, { ...one.values, order: 10 * (index + 1) });
   };
-  const row = (rule: Listed, index: number) => {
+  const row = (rule: CatalogEntry, index: number) => {
     const { name, title, values } = rule;
     const action = { bare: true, small: true };
     return (
@@ -88,7 +88,7 @@ export default function Rules() {
           />
           <Button {...action} icon={CloseIcon} iconLabel={t("delete", { title })} onClick={() => draft.put(rule, undefined)} />
         </div>
-        <p dir="auto">{catalog && sentence(values, catalog)}</p>
+        <p dir="auto">{catalog && ruleSentence(values, catalog)}</p>
         <Backtest name={name} rule={values} />
       </li>
     );
@@ -99,7 +99,7 @@ export default function Rules() {
     </Button>
   );
   return (
-    <Sheet title={sectionTitle(section)} actions={add}>
+    <PagePane title={sectionTitle(section)} actions={add}>
       <Help section={section} path={[]} schema={sectionSchema(section)} />
       <Loaded resource={stored}>
         {() => (
@@ -128,6 +128,6 @@ export default function Rules() {
           onClose={() => (isNaming.value = false)}
         />
       )}
-    </Sheet>
+    </PagePane>
   );
 }

@@ -6,14 +6,14 @@ import { fold } from "../../i18n/fold.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { Localized, listChange } from "../form/Collections.tsx";
+import { emitListChange, Localized } from "../form/Collections.tsx";
 import { type ControlProps, FormContext } from "../form/context.ts";
 import { Languages } from "../form/Languages.tsx";
 import { ReferenceList } from "../form/References.tsx";
 import { catalogOf, listStored } from "../model/catalog.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { nameFrom } from "../model/name.ts";
-import { asList, isTable, same, type Value, withKey } from "../model/values.ts";
+import { asList, deepEqual, isTable, type Value, withKey } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
 import { tResponses } from "../responses/i18n.ts";
 import { PlaceholderButtons } from "../responses/PlaceholderButtons.tsx";
@@ -38,21 +38,21 @@ export function CommaList(props: ControlProps) {
       dir="auto"
       autocomplete="off"
       aria-label={props.label}
-      value={same(splitList(typed.value), items) ? typed.value : items.join(", ")}
+      value={deepEqual(splitList(typed.value), items) ? typed.value : items.join(", ")}
       onInput={({ currentTarget }) => {
         typed.value = currentTarget.value;
-        listChange(props, splitList(currentTarget.value));
+        emitListChange(props, splitList(currentTarget.value));
       }}
     />
   );
 }
 
 export const LanguageList = (props: ControlProps) => (
-  <Languages {...props} codes={asList(props.value).map(String)} onChange={(codes) => listChange(props, codes)} />
+  <Languages {...props} codes={asList(props.value).map(String)} onChange={(codes) => emitListChange(props, codes)} />
 );
 
 /** Converts a text, or each of its translations. */
-function converted(value: Value | undefined, convert: (text: string) => string): Value | undefined {
+function mapTexts(value: Value | undefined, convert: (text: string) => string): Value | undefined {
   if (!isTable(value)) return value === undefined ? value : convert(String(value));
   return Object.fromEntries(Object.entries(value).map(([code, text]) => [code, convert(String(text))]));
 }
@@ -63,7 +63,7 @@ export function Reply(props: ControlProps) {
   const [unknown] = unknownPlaceholders((isTable(value) ? Object.values(value) : [value]).join("\n"));
   return (
     <div class="admin-rows rule-reply">
-      <Localized {...props} value={converted(value, toPlaceholders)} onChange={(next) => onChange(converted(next, toTemplate))} />
+      <Localized {...props} value={mapTexts(value, toPlaceholders)} onChange={(next) => onChange(mapTexts(next, toTemplate))} />
       <PlaceholderButtons id={input.id ?? ""} without="agent" />
       <ErrorLine text={unknown ? tResponses("placeholder.unknown", { text: unknown }) : ""} />
     </div>
@@ -87,7 +87,7 @@ export function Assignees(props: ControlProps) {
 }
 
 /** The name of the tag with this title. If there is none, it is added to the draft. */
-export async function tagNamed(draft: Draft, title: string): Promise<string> {
+export async function findOrAddTag(draft: Draft, title: string): Promise<string> {
   const stem = nameFrom("tag", title);
   const stored = await Promise.all([title, stem].map((q) => listStored("tag", { q })));
   const known = catalogOf(stored.flat(), draft.entries.peek())("tag").find((tag) => fold(tag.title) === fold(title));
@@ -105,7 +105,7 @@ export function TagList(props: ControlProps) {
   const add = () =>
     typed.value.trim() &&
     run(async () => {
-      const tag = await tagNamed(draft, typed.value.trim());
+      const tag = await findOrAddTag(draft, typed.value.trim());
       props.onChange([...new Set([...asList(props.value), tag])]);
       typed.value = "";
     });

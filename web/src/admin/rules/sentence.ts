@@ -11,16 +11,15 @@ import { tRules as t } from "./i18n.ts";
 
 export const CONDITIONS = "languages words from verified sender services channels has_tags lacks_tags assignment if".split(" ");
 export const ACTIONS = "add_tags remove_tags assign queue mention note say snooze dismiss set".split(" ");
-/** The sections whose entries a rule can name. */
-export const NAMED = ["tag", "agent", "queue", "channel", "service"];
+export const REFERENCED_SECTIONS = ["tag", "agent", "queue", "channel", "service"];
 
 const list = (items: string[], type: Intl.ListFormatType) => new Intl.ListFormat(language.value, { type }).format(items);
-const known = (...keys: string[]) => keys.find((key): key is keyof typeof en => Object.hasOwn(en, key));
+const firstKnownKey = (...keys: string[]) => keys.find((key): key is keyof typeof en => Object.hasOwn(en, key));
 
 function clause(key: string, rule: Values, catalog: Catalog): string[] {
   const schema = schemaAt(entrySchema("rule"), [key]);
   const value = rule[key];
-  const text = known(`says.${key}`, `says.${key}.${String(value).toLowerCase()}`);
+  const text = firstKnownKey(`says.${key}`, `says.${key}.${String(value).toLowerCase()}`);
   if (!text || asList(value).length === 0 || (schema["x-kind"] === "boolean" && !asFlag(value))) return [];
   const section = entryOf(schema)["x-section"];
   const items = asList(value).map((item) => {
@@ -31,13 +30,13 @@ function clause(key: string, rule: Values, catalog: Catalog): string[] {
   return [t(text, { value: list(items, CONDITIONS.includes(key) || key === "assign" ? "disjunction" : "conjunction") })];
 }
 
-export function sentence(rule: Values, catalog: Catalog): string {
+export function ruleSentence(rule: Values, catalog: Catalog): string {
   const clauses = (keys: string[]) =>
     list(
       keys.flatMap((key) => clause(key, rule, catalog)),
       "conjunction",
     );
   const conditions = clauses(CONDITIONS);
-  const when = t(known(`when.${String(rule["when"]).toLowerCase()}`) ?? "when.message");
+  const when = t(firstKnownKey(`when.${String(rule["when"]).toLowerCase()}`) ?? "when.message");
   return t(conditions ? "sentence.if" : "sentence", { when, conditions, actions: clauses(ACTIONS) || t("says.nothing") });
 }

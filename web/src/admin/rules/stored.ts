@@ -1,7 +1,7 @@
 /** The rules with their pending changes. */
 
 import { useResource } from "../../staff/requests.ts";
-import { catalogOf, type Listed } from "../model/catalog.ts";
+import { type CatalogEntry, catalogOf } from "../model/catalog.ts";
 import { activeVersion, listEntries } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
@@ -9,7 +9,7 @@ import type { Values } from "../model/values.ts";
 
 const section = "rule";
 
-const orderOf = ({ values }: Listed) => Number(values["order"] ?? 100);
+const orderOf = ({ values }: CatalogEntry) => Number(values["order"] ?? 100);
 
 async function readRules(cursor?: string): Promise<StoredEntry[]> {
   const page = await listEntries(section, { cursor });

@@ -8,7 +8,7 @@ import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, isReadOnly, noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
+import { activeVersion, isReadOnly, noteVersion, noteVersionIfStale, TIMEOUT_MS } from "../model/center.ts";
 import { errorText } from "../model/words.ts";
 import { Copyable } from "../parts/Copy.tsx";
 import { lazy } from "../shell/Lazy.tsx";
@@ -42,7 +42,7 @@ export function ResetPasswords({ agents, onDone }: { agents: string[]; onDone?: 
   const values = { count: agents.length, name: agents[0] ?? "" };
   const reset = async () => {
     const header = { "If-Match": String(activeVersion.peek()), "Idempotency-Key": uid() };
-    const outcome = await onActiveVersion(
+    const outcome = await noteVersionIfStale(
       retryStaff("POST /v1/admin/config/password-resets", { header, body: { agents }, timeoutMs: TIMEOUT_MS }),
     );
     passwords.value = outcome.passwords;

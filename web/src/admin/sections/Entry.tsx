@@ -7,11 +7,11 @@ import { defaultsOf, hasOneUnit, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryId, StoredEntry } from "../model/edits.ts";
 import { entryName, sectionTitle } from "../model/words.ts";
-import { go, Link } from "../parts/Link.tsx";
+import { Link, navigate } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Help, Prose } from "../parts/Prose.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
 import { lazy } from "../shell/Lazy.tsx";
 import { AgentActions } from "./Agent.tsx";
 import { IntegrationStatus } from "./Integrations.tsx";
@@ -41,7 +41,7 @@ export function Entry({ section, name }: EntryId) {
   const exists = pending ? pending.values : entry?.base;
   const remove = () => {
     if (entry) draft.put(entry, undefined);
-    if (name && !entry?.base) go({ section });
+    if (name && !entry?.base) navigate({ section });
   };
   // With one unit, the retention form hides `separate_units`, which must not be removed unseen.
   const isImplicit = ["unit", "privacy"].includes(section) && hasOneUnit.value;
@@ -56,7 +56,7 @@ export function Entry({ section, name }: EntryId) {
     </>
   );
   return (
-    <Sheet
+    <PagePane
       title={name ? entryName(pending ?? entry ?? id) : sectionTitle(section)}
       parent={name && <Link to={{ section }}>{sectionTitle(section)}</Link>}
       actions={actions}
@@ -64,7 +64,7 @@ export function Entry({ section, name }: EntryId) {
       {!name && <Help section={section} path={[]} schema={sectionSchema(section)} />}
       {section === "privacy" && <ConversationRetention />}
       <Loaded resource={stored}>{(data) => <Content stored={data} />}</Loaded>
-    </Sheet>
+    </PagePane>
   );
 }
 

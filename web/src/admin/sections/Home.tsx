@@ -5,9 +5,9 @@ import { Button } from "../../ui/index.tsx";
 import { authorText, Overwritten, readVersion } from "../change/Versions.tsx";
 import { ChangeList } from "../change/Words.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, countOf, isReadOnly } from "../model/center.ts";
+import { activeVersion, entryCount, isReadOnly } from "../model/center.ts";
 import { Link } from "../parts/Link.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { setupStep } from "../setup/progress.ts";
 import { areas } from "../shell/areas.ts";
 import { lazy } from "../shell/Lazy.tsx";
@@ -17,7 +17,7 @@ const Checklist = lazy(() => import("../setup/Checklist.tsx"));
 export function Home() {
   const version = activeVersion.value;
   const latest = useResource(async () => (version > 1 ? readVersion(version) : null), String(version)).data.value;
-  const canToggle = !isReadOnly.value && countOf("service") > 0;
+  const canToggle = !isReadOnly.value && entryCount("service") > 0;
   const isSettingUp = canToggle ? setupStep.value !== null : !isReadOnly.value;
   const toggle = (
     <Button small bare onClick={() => (setupStep.value = isSettingUp ? null : "team")}>
@@ -25,7 +25,7 @@ export function Home() {
     </Button>
   );
   return (
-    <Sheet title={t(isSettingUp ? "home.steps" : "page.home")} actions={canToggle && toggle}>
+    <PagePane title={t(isSettingUp ? "home.steps" : "page.home")} actions={canToggle && toggle}>
       {latest && <Overwritten detail={latest} />}
       {isSettingUp ? <Checklist /> : <Tasks />}
       {latest && !isSettingUp && (
@@ -38,7 +38,7 @@ export function Home() {
           <ChangeList changes={latest.changes} count={latest.change_count} />
         </>
       )}
-    </Sheet>
+    </PagePane>
   );
 }
 

@@ -9,21 +9,21 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { Resource, useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, isSingle, TIMEOUT_MS } from "../model/center.ts";
+import { activeVersion, isSingleTable, TIMEOUT_MS } from "../model/center.ts";
 import type { EntryId } from "../model/edits.ts";
 import { entryTitle, errorText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { poll, usePolled } from "../parts/poll.ts";
-import { Sheet } from "../parts/Sheet.tsx";
 import { lazy } from "../shell/Lazy.tsx";
 import { Advice } from "./channel/Advice.tsx";
 
 const Review = lazy(() => import("../../channels/review/Review.tsx"));
 
 const POLL_MS = 15_000;
-const FAILED_SHOWN = 20;
+const FAILED_SHOWN_MAX = 20;
 
 const health = new Resource(async () => (await callStaff("GET /v1/admin/integrations", {})).integrations);
 
@@ -37,7 +37,7 @@ export function useHealth(): void {
 
 export function Integrations() {
   return (
-    <Sheet title={t("page.integrations")}>
+    <PagePane title={t("page.integrations")}>
       <Loaded resource={health}>
         {(all) =>
           all.length === 0 ? (
@@ -48,7 +48,7 @@ export function Integrations() {
               return (
                 <div key={`${section} ${name}`} class="admin-status admin-rows">
                   <h2>
-                    <Link to={isSingle(section) ? { section } : { section, name }}>
+                    <Link to={isSingleTable(section) ? { section } : { section, name }}>
                       {entryTitle({ section, name: name === section ? "" : name })}
                     </Link>
                   </h2>
@@ -59,7 +59,7 @@ export function Integrations() {
           )
         }
       </Loaded>
-    </Sheet>
+    </PagePane>
   );
 }
 
@@ -180,7 +180,7 @@ function FailedDeliveries({ name }: { name: string }) {
 }
 
 function FailedList({ name }: { name: string }) {
-  const list = useResource(() => callStaff("GET /v1/records", { query: { undelivered: name, limit: FAILED_SHOWN } }), name);
+  const list = useResource(() => callStaff("GET /v1/records", { query: { undelivered: name, limit: FAILED_SHOWN_MAX } }), name);
   if (list.problem.value?.status === 403) return <p>{t("failed.forbidden")}</p>;
   return (
     <Loaded resource={list}>

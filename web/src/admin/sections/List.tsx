@@ -3,13 +3,13 @@
 import { useSignal } from "@preact/signals";
 import type { FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { toggled } from "../form/Collections.tsx";
-import { columns } from "../form/layout.ts";
+import { listColumns } from "../form/layout.ts";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, countOf, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
+import { activeVersion, entryCount, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { defaultOf, keysOf } from "../model/schema.ts";
@@ -18,10 +18,10 @@ import { entryName, isImplied, keyLabel, sectionTitle, valueText } from "../mode
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Pager, usePages } from "../parts/Pager.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
 import { lazy } from "../shell/Lazy.tsx";
 import { Invite, ResetPasswords } from "./Agent.tsx";
 import { NewEntry } from "./NewEntry.tsx";
@@ -35,7 +35,7 @@ const TILES: Partial<Record<string, FunctionComponent>> = {
 };
 const TeamTable = lazy(() => import("../teams/TeamTable.tsx"));
 /** Above tiles, a list of at most this length has no search. */
-const SHORT_LIST = 10;
+const SHORT_LIST_MAX = 10;
 
 const draftState = ({ base, values }: EntryDraft): string => t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
 
@@ -51,10 +51,10 @@ export function List({ section }: { section: string }) {
     JSON.stringify([activeVersion.value, query.value, pages.cursor]),
   );
   const created = draft.entries.value.filter((entry) => entry.section === section && !entry.base);
-  const { field } = asked.value;
+  const { field } = urlQuery.value;
   const only = page.data.value?.total === 1 && created.length === 0 && !query.value && page.data.value.entries[0]?.name;
   useEffect(() => {
-    if (field && only) ask({ name: only });
+    if (field && only) updateQuery({ name: only });
   }, [field, only]);
   const canSelect = section === "agent" && !isReadOnly.value;
   const search = (text: string) => {
@@ -62,14 +62,14 @@ export function List({ section }: { section: string }) {
     query.value = text;
   };
   const Tiles = TILES[section];
-  const hasSearch = !Tiles || query.value !== "" || countOf(section) > SHORT_LIST;
+  const hasSearch = !Tiles || query.value !== "" || entryCount(section) > SHORT_LIST_MAX;
   const create = !Tiles && (
     <Button small icon={PlusIcon} onClick={() => (isCreating.value = true)}>
       {t("list.new")}
     </Button>
   );
   return (
-    <Sheet
+    <PagePane
       title={sectionTitle(section)}
       actions={
         <>
@@ -93,14 +93,14 @@ export function List({ section }: { section: string }) {
         {({ entries }) => {
           const rows = [...created.filter(({ name }) => !entries.some((one) => one.name === name)), ...entries] as Row[];
           if (rows.length === 0) return hasSearch && <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
-          if (section === "queue") return <TeamTable rows={rows} nameOf={(row) => <Name section={section} {...row} />} />;
+          if (section === "queue") return <TeamTable rows={rows} renderName={(row) => <Name section={section} {...row} />} />;
           return <Table section={section} rows={rows} selected={canSelect ? selected : undefined} />;
         }}
       </Loaded>
       <Pager pages={pages} next={page.data.value?.cursor} />
       {Tiles && <Tiles />}
       {isCreating.value && <NewEntry section={section} onClose={() => (isCreating.value = false)} />}
-    </Sheet>
+    </PagePane>
   );
 }
 
@@ -111,7 +111,7 @@ interface Row {
 
 function Name({ section, name, values }: Row & { section: string }) {
   const pending = useDraft().find({ section, name });
-  const { field } = asked.value;
+  const { field } = urlQuery.value;
   return (
     <>
       <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
@@ -124,7 +124,7 @@ function Name({ section, name, values }: Row & { section: string }) {
 function Table({ section, rows, selected }: { section: string; rows: Row[]; selected?: { value: string[] } }) {
   const draft = useDraft();
   const table = entrySchema(section);
-  const keys = columns(table, keysOf(table, undefined)).filter(({ name }) => !isImplied(section, [name]));
+  const keys = listColumns(table, keysOf(table, undefined)).filter(({ name }) => !isImplied(section, [name]));
   const names = rows.map(({ name }) => name);
   const chosen = new Set(selected?.value);
   const isAllSelected = names.every((name) => chosen.has(name));

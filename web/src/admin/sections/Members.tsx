@@ -6,32 +6,32 @@ import { useResource } from "../../staff/requests.ts";
 import { WarningIcon } from "../../ui/index.tsx";
 import { Checkbox, toggled } from "../form/Collections.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { catalogOf, type Listed, listStored } from "../model/catalog.ts";
-import { activeVersion, countOf } from "../model/center.ts";
+import { type CatalogEntry, catalogOf, listStored } from "../model/catalog.ts";
+import { activeVersion, entryCount } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { asList } from "../model/values.ts";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Prose } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 
-const SHOWN = 30;
+const SHOWN_MAX = 30;
 
 export function Members({ section, name }: { section: "queue" | "unit"; name: string }) {
   const draft = useDraft();
   const id = useId();
   const query = useSignal("");
-  const isLong = countOf("agent") > SHOWN;
+  const isLong = entryCount("agent") > SHOWN_MAX;
   // In a large team, searching for the entry's own name finds its current agents.
-  const read = () => listStored("agent", { q: query.peek() || (countOf("agent") > SHOWN ? name : ""), limit: SHOWN });
+  const read = () => listStored("agent", { q: query.peek() || (entryCount("agent") > SHOWN_MAX ? name : ""), limit: SHOWN_MAX });
   const page = useResource(read, name, `${activeVersion} ${query}`);
-  const listOf = ({ values }: Listed, key = `${section}s`) => asList(values[key]).map(String);
-  const takesChats = (agent: Listed) => listOf(agent, "roles").some((role) => /^(agent|bot)$/i.test(role));
+  const listOf = ({ values }: CatalogEntry, key = `${section}s`) => asList(values[key]).map(String);
+  const takesChats = (agent: CatalogEntry) => listOf(agent, "roles").some((role) => /^(agent|bot)$/i.test(role));
   const all = catalogOf(page.data.value ?? [], draft.entries.value)("agent");
   const agents = section === "queue" ? all.filter(takesChats) : all;
-  const isMember = (agent: Listed) => listOf(agent).includes(name);
-  const toggle = (agent: Listed) => draft.put(agent, { ...agent.values, [`${section}s`]: toggled(listOf(agent), name) });
+  const isMember = (agent: CatalogEntry) => listOf(agent).includes(name);
+  const toggle = (agent: CatalogEntry) => draft.put(agent, { ...agent.values, [`${section}s`]: toggled(listOf(agent), name) });
   // Sign-in groups can provide agents too.
-  const hasNone = page.data.value && !isLong && countOf("sign_in") === 0 && !agents.some(isMember);
+  const hasNone = page.data.value && !isLong && entryCount("sign_in") === 0 && !agents.some(isMember);
   const label = t(`members.${section}`);
   return (
     <div class="admin-fields">
@@ -63,7 +63,7 @@ export function Members({ section, name }: { section: "queue" | "unit"; name: st
             )}
             <p>
               <Prose text={t(`members.${section}.about`)} lang={document.documentElement.lang} />{" "}
-              {isLong && t("members.more", { count: SHOWN })}
+              {isLong && t("members.more", { count: SHOWN_MAX })}
             </p>
           </div>
         </div>

@@ -6,7 +6,7 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Field } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { entrySchema, findEntry, level, listEntries } from "../model/center.ts";
+import { entrySchema, findEntry, listEntries, storageLevel } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import { NAME_MAX, nameFrom } from "../model/name.ts";
@@ -14,10 +14,10 @@ import { entryOf, keysOf } from "../model/schema.ts";
 import type { Values } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { entryKind, errorText } from "../model/words.ts";
-import { go } from "../parts/Link.tsx";
+import { navigate } from "../parts/Link.tsx";
 
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
-export const NEW_CAPACITY = 3;
+export const NEW_AGENT_CAPACITY = 3;
 
 const NEW_ASSIGNMENT_LIMIT = 5;
 
@@ -46,12 +46,18 @@ export const officeHours = (): Values => ({
   open: ["mon-fri 09:00-17:00"],
 });
 
-export async function firstValues(draft: Draft, section: string, name: string, typed: string, preset?: Values): Promise<Values> {
+export async function initialValues(
+  draft: Draft,
+  section: string,
+  name: string,
+  typed: string,
+  preset?: Values,
+): Promise<Values> {
   const values: Values = {};
   for (const { name: key, schema, required } of keysOf(entrySchema(section), preset)) {
     if (["title", "nick"].includes(key) && (required || typed !== name)) values[key] = typed;
     const recommended = schema["x-new-value"];
-    if (recommended !== undefined && (schema["x-level"] ?? 0) <= level.value) values[key] = recommended;
+    if (recommended !== undefined && (schema["x-level"] ?? 0) <= storageLevel.value) values[key] = recommended;
     const target = required && entryOf(schema)["x-section"];
     const only = target && (await onlyEntry(draft, target));
     if (only) values[key] = schema["x-kind"] === "list" ? [only] : only;
@@ -61,12 +67,12 @@ export async function firstValues(draft: Draft, section: string, name: string, t
   if (section === "key") values["key_sha256"] = await draft.generateKey();
   // Otherwise the inbox shows agents no waiting conversations.
   if (section === "queue") values["pull"] = true;
-  if (section === "queue" && level.value >= 7) values["assign_up_to"] = NEW_ASSIGNMENT_LIMIT;
+  if (section === "queue" && storageLevel.value >= 7) values["assign_up_to"] = NEW_ASSIGNMENT_LIMIT;
   // Reports count a disposition only if its service lists it.
   if (section === "service") values["dispositions"] = t("new.dispositions").split(", ");
   if (section === "agent") {
     const queue = await onlyEntry(draft, "queue");
-    return { ...values, roles: ["agent"], capacity: NEW_CAPACITY, ...(queue && { queues: [queue] }) };
+    return { ...values, roles: ["agent"], capacity: NEW_AGENT_CAPACITY, ...(queue && { queues: [queue] }) };
   }
   return values;
 }
@@ -98,8 +104,8 @@ export function NewEntry({ section, preset, onClose, children }: NewEntryProps) 
       return;
     }
     const given = await preset?.values();
-    draft.put(stored, { ...(await firstValues(draft, section, id.name, title, given)), ...given });
-    go(id);
+    draft.put(stored, { ...(await initialValues(draft, section, id.name, title, given)), ...given });
+    navigate(id);
   };
   return (
     <FormDialog

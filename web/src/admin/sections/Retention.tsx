@@ -7,12 +7,12 @@ import { entryTitle } from "../model/words.ts";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Pager, usePages } from "../parts/Pager.tsx";
 
-const PAGE_SERVICES = 5;
+const SERVICES_PER_PAGE = 5;
 
 /** Each service has its own period. They are shown here too, beside those of all other data. */
 export function ConversationRetention() {
   const pages = usePages();
-  const read = () => listEntries("service", { limit: PAGE_SERVICES, cursor: pages.cursors.peek().at(-1) });
+  const read = () => listEntries("service", { limit: SERVICES_PER_PAGE, cursor: pages.cursors.peek().at(-1) });
   const page = useResource(read, "", `${activeVersion} ${pages.cursor}`);
   return (
     <>

@@ -9,12 +9,12 @@ import { FlagInput } from "../form/Scalars.tsx";
 import { useCatalog } from "../model/catalog.ts";
 import { activeVersion, findEntry } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
-import { asFlag, same, withKey } from "../model/values.ts";
+import { asFlag, deepEqual, withKey } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
-import { botStep, withBot, withoutBots } from "../sections/flow/answers.ts";
+import { botStepIndex, withBot, withoutBots } from "../sections/flow/answers.ts";
 import { isAfterChat, type Step } from "../sections/flow/steps.ts";
-import { ending } from "../sections/flow/templates.ts";
+import { endingStep } from "../sections/flow/templates.ts";
 import { unusedEntry } from "../sections/NewEntry.tsx";
 import { tService as t } from "./i18n.ts";
 
@@ -23,10 +23,10 @@ const NEW_BOT = { kind: "knowledge", nick: "Assistant", answer_within: "20s" };
 
 export function AnswerBot(props: ControlProps) {
   const flow = useContext(FormContext).values?.["flow"];
-  return flow === undefined ? <FlagInput {...props} /> : <InFlow {...props} name={String(flow)} />;
+  return flow === undefined ? <FlagInput {...props} /> : <FlowBotToggle {...props} name={String(flow)} />;
 }
 
-function InFlow({ name, ...props }: ControlProps & { name: string }) {
+function FlowBotToggle({ name, ...props }: ControlProps & { name: string }) {
   const [draft, form, catalog] = [useDraft(), useContext(FormContext), useCatalog("bot", "service")];
   const id = { section: "flow", name };
   const pending = draft.find(id);
@@ -46,15 +46,15 @@ function InFlow({ name, ...props }: ControlProps & { name: string }) {
   const steps = (pending?.values?.["steps"] as Step[] | undefined) ?? written;
   if (isAfterChat(steps, 0)) return <FlagInput {...props} />;
   const bots = catalog("bot").flatMap((bot) => (bot.values["kind"] === NEW_BOT.kind ? [bot.name] : []));
-  const isOn = botStep(steps, bots) >= 0;
+  const isOn = botStepIndex(steps, bots) >= 0;
   const toggle = () => {
-    const isUndo = botStep(written, bots) >= 0 && same(steps, withoutBots(written, bots));
-    const added = isUndo ? written : withBot(steps, bots[0] ?? newBot.name, String(service["queue"]), ending(false));
+    const isUndo = botStepIndex(written, bots) >= 0 && deepEqual(steps, withoutBots(written, bots));
+    const added = isUndo ? written : withBot(steps, bots[0] ?? newBot.name, String(service["queue"]), endingStep(false));
     const next = isOn ? withoutBots(steps, bots) : added;
     props.onChange(asFlag(props.value) ? undefined : props.value);
     if (bots.length === 0) draft.put(newBot, NEW_BOT);
     else if (isOn) draft.revert(newBot, []);
-    draft.put(stored, withKey({ toml }, "steps", same(next, written) ? undefined : next));
+    draft.put(stored, withKey({ toml }, "steps", deepEqual(next, written) ? undefined : next));
   };
   const others = catalog("service").filter((other) => other.name !== form.name && other.values["flow"] === name);
   return (

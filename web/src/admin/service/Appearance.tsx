@@ -7,7 +7,7 @@ import { parseColor, toHex } from "../../ui/color.ts";
 import { RemoveButton } from "../form/Collections.tsx";
 import type { ControlProps } from "../form/context.ts";
 import { tService as t } from "./i18n.ts";
-import { FILE_BYTES_MAX, shrink } from "./logo.ts";
+import { FILE_BYTES_MAX, shrinkToDataUrl } from "./logo.ts";
 
 const DEFAULT_COLOR = "#0b5f74";
 
@@ -21,7 +21,7 @@ function Logo({ value, label, input, onChange }: ControlProps) {
     currentTarget.value = "";
     error.value = file && file.size > FILE_BYTES_MAX ? t("logo.tooLarge") : "";
     if (!file || error.value) return;
-    shrink(file).then(
+    shrinkToDataUrl(file).then(
       (url) => change.current(url),
       () => (error.value = t("logo.invalid")),
     );

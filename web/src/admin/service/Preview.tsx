@@ -7,7 +7,7 @@ import { parseColor, textColorOn } from "../../ui/color.ts";
 import { BubbleIcon } from "../../ui/index.tsx";
 import { PREVIEW_SERVICE } from "../../ui/preview.ts";
 import { Checkbox } from "../form/Collections.tsx";
-import { canFrameWidget, countOf, overview } from "../model/center.ts";
+import { canFrameWidget, entryCount, overview } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { type Values, valueAt } from "../model/values.ts";
 import { Copyable } from "../parts/Copy.tsx";
@@ -87,7 +87,11 @@ export function Preview({ name, values }: { name: string; values: Values }) {
   const address = chatAddress(PREVIEW_SERVICE);
   const hasHours = values["hours"] !== undefined;
   const shown = serviceShown(name, values, language.value);
-  const service = { ...shown, open: !(hasHours && isClosed.value), reply_by_email: shown.leave_message && countOf("mail") > 0 };
+  const service = {
+    ...shown,
+    open: !(hasHours && isClosed.value),
+    reply_by_email: shown.leave_message && entryCount("mail") > 0,
+  };
   if (!address) return <NoPublicUrl />;
   const color = parseColor(shown.appearance?.accent ?? "");
   const isAtStart = valueAt(values, ["appearance", "side"]) === "start";

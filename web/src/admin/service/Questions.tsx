@@ -2,7 +2,7 @@
 
 import { useRef } from "preact/hooks";
 import { Button, PlusIcon } from "../../ui/index.tsx";
-import { Item, listChange } from "../form/Collections.tsx";
+import { emitListChange, Item } from "../form/Collections.tsx";
 import type { ControlProps } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
 import { nameFrom } from "../model/name.ts";
@@ -33,10 +33,10 @@ export function Questions(props: ControlProps) {
     const others = [...items.filter((item) => item !== old), ...asList(base).map(asTable)];
     const follows = !storedAs(old) && edited["name"] === nameFor(old["label"], others);
     const next = follows ? { ...edited, name: nameFor(edited["label"], others) } : edited;
-    listChange(props, items.with(items.indexOf(old), isChoice(next) ? next : withKey(next, "choices", undefined)));
+    emitListChange(props, items.with(items.indexOf(old), isChoice(next) ? next : withKey(next, "choices", undefined)));
   };
   const add = (label: string, name = nameFor(label, [...items, ...asList(base).map(asTable)]), kind = "text") => {
-    listChange(props, [...items, { name, label, kind }]);
+    emitListChange(props, [...items, { name, label, kind }]);
     requestAnimationFrame(() => box.current?.children[items.length]?.querySelector("textarea")?.select());
   };
   const presets = (["email", "phone"] as const).filter((name) => !items.some((item) => item["name"] === name));
@@ -46,8 +46,8 @@ export function Questions(props: ControlProps) {
         <Item
           key={index}
           title={t("question.number", { number: index + 1 })}
-          onRemove={() => listChange(props, items.toSpliced(index, 1))}
-          onMoveUp={index > 0 ? () => listChange(props, items.toSpliced(index, 1).toSpliced(index - 1, 0, item)) : undefined}
+          onRemove={() => emitListChange(props, items.toSpliced(index, 1))}
+          onMoveUp={index > 0 ? () => emitListChange(props, items.toSpliced(index, 1).toSpliced(index - 1, 0, item)) : undefined}
         >
           <Fields
             schema={entryOf(schema)}

@@ -11,12 +11,12 @@ import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { AnswerBot } from "./AnswerBot.tsx";
 import { APPEARANCE_CONTROLS } from "./Appearance.tsx";
+import { InlineHours } from "./InlineHours.tsx";
 import { tService as t } from "./i18n.ts";
-import { OwnHours } from "./OwnHours.tsx";
 import { Preview, Snippet } from "./Preview.tsx";
 import { Questions } from "./Questions.tsx";
 
-const CONTROLS = { ...APPEARANCE_CONTROLS, fields: Questions, hours: OwnHours, answer_bot: AnswerBot };
+const CONTROLS = { ...APPEARANCE_CONTROLS, fields: Questions, hours: InlineHours, answer_bot: AnswerBot };
 const DEFAULTS = { section: "service_defaults", name: "" };
 
 interface ServicePageProps {

@@ -15,7 +15,7 @@ const asUrl = (file: File) =>
   });
 
 /** A `data:` URL of the image's pixels, without its metadata or scripts. Rejects what the browser cannot decode. */
-export async function shrink(file: File): Promise<string> {
+export async function shrinkToDataUrl(file: File): Promise<string> {
   const image = new Image();
   image.src = await asUrl(file);
   await image.decode();

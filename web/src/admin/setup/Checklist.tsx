@@ -6,7 +6,7 @@ import { isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { CheckIcon } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
-import { activeVersion, countOf, listEntries } from "../model/center.ts";
+import { activeVersion, entryCount, listEntries } from "../model/center.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
 import { entryName, sectionTitle } from "../model/words.ts";
@@ -60,7 +60,7 @@ function Progress({ service }: { service: StoredEntry | undefined }) {
   // Working alone and keeping the default look are valid answers.
   const done = {
     company: !!service,
-    team: countOf("agent") > 1 || isPast(1),
+    team: entryCount("agent") > 1 || isPast(1),
     widget: !!service?.base?.["appearance"] || isPast(2),
     test,
   };

@@ -8,42 +8,42 @@ import { Findings } from "../change/Consequences.tsx";
 import { FormContext } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
 import { tAdmin } from "../i18n.ts";
-import { countOf, entrySchema, findEntry, listEntries, readEntry } from "../model/center.ts";
+import { entryCount, entrySchema, findEntry, listEntries, readEntry } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { asList, type Values } from "../model/values.ts";
-import { firstValues, NEW_CAPACITY, officeHours, unusedEntry } from "../sections/NewEntry.tsx";
+import { initialValues, NEW_AGENT_CAPACITY, officeHours, unusedEntry } from "../sections/NewEntry.tsx";
 import { tSetup as t } from "./i18n.ts";
-import { changed, useSave } from "./save.ts";
+import { toDraft, useSave } from "./save.ts";
 
 /** The service that a snippet uses unless it names another. */
-const NAME = "support";
+const DEFAULT_NAME = "support";
 
 /** Reuses the queue `support` if there is one, and keeps the values that the admin has already set elsewhere. */
 async function newCenter(draft: Draft, company: string, hours: Values, hasHours: boolean): Promise<EntryDraft[]> {
   const [self, queue, service, office, reports, units] = await Promise.all([
     findEntry({ section: "agent", name: me.peek()?.agent ?? "" }),
-    findEntry({ section: "queue", name: NAME }),
-    unusedEntry(draft, "service", NAME),
+    findEntry({ section: "queue", name: DEFAULT_NAME }),
+    unusedEntry(draft, "service", DEFAULT_NAME),
     unusedEntry(draft, "hours", "office"),
     readEntry({ section: "reports", name: "" }),
     listEntries("unit", { limit: 1 }),
   ]);
   const unit = String(queue.base?.["unit"] ?? asList(self.base?.["units"])[0] ?? units.entries[0]?.name);
-  const own = { title: company, unit, queue: NAME, ...(hasHours && { hours: office.name }) };
+  const own = { title: company, unit, queue: DEFAULT_NAME, ...(hasHours && { hours: office.name }) };
   const entries = [
-    changed(queue, queue.base ?? { ...(await firstValues(draft, "queue", NAME, t("company.queue"))), unit }),
-    changed(service, { ...(await firstValues(draft, "service", service.name, company)), ...own }),
+    toDraft(queue, queue.base ?? { ...(await initialValues(draft, "queue", DEFAULT_NAME, t("company.queue"))), unit }),
+    toDraft(service, { ...(await initialValues(draft, "service", service.name, company)), ...own }),
   ];
-  if (hasHours) entries.push(changed(office, hours));
-  entries.push(changed(reports, { zone: hours["zone"] ?? "UTC", ...reports.base }));
-  if (countOf("unit") === 1) {
+  if (hasHours) entries.push(toDraft(office, hours));
+  entries.push(toDraft(reports, { zone: hours["zone"] ?? "UTC", ...reports.base }));
+  if (entryCount("unit") === 1) {
     const stored = await readEntry({ section: "unit", name: unit });
-    entries.push(changed(stored, { ...stored.base, title: company }));
+    entries.push(toDraft(stored, { ...stored.base, title: company }));
   }
   if (asList(self.base?.["roles"]).includes("agent")) {
-    const queues = [...new Set([...asList(self.base?.["queues"]), NAME])];
-    entries.push(changed(self, { capacity: NEW_CAPACITY, ...self.base, queues }));
+    const queues = [...new Set([...asList(self.base?.["queues"]), DEFAULT_NAME])];
+    entries.push(toDraft(self, { capacity: NEW_AGENT_CAPACITY, ...self.base, queues }));
   }
   return entries;
 }

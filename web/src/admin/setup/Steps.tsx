@@ -1,7 +1,7 @@
 /** The steps of the checklist that need a service. */
 
 import { useSignal } from "@preact/signals";
-import { way } from "../../staff/Frame.tsx";
+import { pageLink } from "../../staff/Frame.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { Avatar, Button, CheckIcon, ExternalIcon } from "../../ui/index.tsx";
@@ -19,12 +19,12 @@ import { APPEARANCE_CONTROLS } from "../service/Appearance.tsx";
 import { chatAddress, NoPublicUrl, Preview, Snippet, WidgetFrame } from "../service/Preview.tsx";
 import { tSetup as t } from "./i18n.ts";
 import { setupStep } from "./progress.ts";
-import { changed, useSave } from "./save.ts";
+import { toDraft, useSave } from "./save.ts";
 
-const AGENTS_SHOWN = 8;
+const AGENTS_SHOWN_MAX = 8;
 
 export function Team({ service }: { service: StoredEntry }) {
-  const page = useResource(() => listEntries("agent", { limit: AGENTS_SHOWN }), "", activeVersion.value);
+  const page = useResource(() => listEntries("agent", { limit: AGENTS_SHOWN_MAX }), "", activeVersion.value);
   const { entries = [], total = 0 } = page.data.value ?? {};
   return (
     <>
@@ -59,7 +59,7 @@ export function Team({ service }: { service: StoredEntry }) {
 export function Widget({ service }: { service: StoredEntry }) {
   const appearance = useSignal(service.base?.["appearance"]);
   const values = withKey(service.base, "appearance", appearance.value);
-  const { submit, errors, isBusy, problem } = useSave(async () => [changed(service, values)], "test");
+  const { submit, errors, isBusy, problem } = useSave(async () => [toDraft(service, values)], "test");
   return (
     <div class="service-columns">
       <form onSubmit={submit}>
@@ -94,7 +94,7 @@ export function TestChat({ service: { name, base }, isDone }: { service: StoredE
         <ol class="setup-instructions">
           <li>
             <p>{t("test.available")}</p>
-            <a class="button" href={way("admin", "inbox").href} target="holdfast-desk">
+            <a class="button" href={pageLink("admin", "inbox").href} target="holdfast-desk">
               <ExternalIcon />
               {t("test.desk")}
             </a>

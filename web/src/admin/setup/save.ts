@@ -5,18 +5,18 @@ import { retryStaff } from "../../staff/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import type { Finding } from "../model/api.ts";
-import { noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
+import { noteVersion, noteVersionIfStale, TIMEOUT_MS } from "../model/center.ts";
 import { type EntryDraft, type StoredEntry, toEdit } from "../model/edits.ts";
-import { same, type Values } from "../model/values.ts";
+import { deepEqual, type Values } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
 import { tSetup as t } from "./i18n.ts";
 import { type Step, setupStep } from "./progress.ts";
 
-export const changed = (stored: StoredEntry, values: Values): EntryDraft => ({ ...stored, values, conflicts: [] });
+export const toDraft = (stored: StoredEntry, values: Values): EntryDraft => ({ ...stored, values, conflicts: [] });
 
 /** Returns the errors, if there are any; nothing is applied then. */
 async function apply(entries: EntryDraft[]): Promise<Finding[]> {
-  const edits = entries.filter(({ base, values }) => !same(base, values)).map(toEdit);
+  const edits = entries.filter(({ base, values }) => !deepEqual(base, values)).map(toEdit);
   if (edits.length === 0) return [];
   const header = { "If-Match": String(Math.min(...entries.map(({ version }) => version))) };
   const request = { header, body: { edits, note: t("note") }, timeoutMs: TIMEOUT_MS };
@@ -37,7 +37,7 @@ export function useSave(collect: () => Promise<EntryDraft[]>, next: Step) {
   const submit = (event: Event) => {
     event.preventDefault();
     void run(async () => {
-      errors.value = await onActiveVersion(apply(await collect()));
+      errors.value = await noteVersionIfStale(apply(await collect()));
       if (errors.value.length === 0) setupStep.value = next;
     });
   };

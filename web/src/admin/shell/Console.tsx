@@ -1,19 +1,28 @@
 /** The console's frame: sign-in, navigation, the open page and the pending change. */
 
 import { useEffect, useMemo } from "preact/hooks";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { Store } from "../../transport/index.ts";
 import { NewKeys, Panel } from "../change/Panel.tsx";
 import { Version, Versions } from "../change/Versions.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, followCenter, isReadOnly, isSingle, overview, schema, sectionSchema, titles } from "../model/center.ts";
+import {
+  activeVersion,
+  isReadOnly,
+  isSingleTable,
+  overview,
+  pollOverview,
+  schema,
+  sectionSchema,
+  titles,
+} from "../model/center.ts";
 import { Draft, DraftContext, useDraft } from "../model/draft.ts";
 import { PAGES } from "../pages.ts";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 import { Entry } from "../sections/Entry.tsx";
 import { Home } from "../sections/Home.tsx";
 import { Integrations, useHealth } from "../sections/Integrations.tsx";
@@ -29,18 +38,21 @@ const LAZY_PAGES = new Map(PAGES.map(({ name, title, load }) => [name, lazy(load
 const Rules = lazy(() => import("../rules/Rules.tsx"));
 
 export function Console() {
-  const who = me.value;
-  return who ? <SignedIn key={who.agent} who={who} /> : <SignIn />;
+  const user = me.value;
+  return user ? <SignedIn key={user.agent} user={user} /> : <SignIn />;
 }
 
-function SignedIn({ who }: { who: Me }) {
-  const socket = useMemo(() => new StaffSocket(who, { store: new Store("sessionStorage", "holdfast.admin."), onFrame() {} }), []);
-  const draft = useMemo(() => new Draft(who.agent), []);
+function SignedIn({ user }: { user: Me }) {
+  const socket = useMemo(
+    () => new StaffSocket(user, { store: new Store("sessionStorage", "holdfast.admin."), onFrame() {} }),
+    [],
+  );
+  const draft = useMemo(() => new Draft(user.agent), []);
   useEffect(() => {
     socket.start();
     return () => socket.stop();
   }, []);
-  useEffect(() => (isAdmin.value ? followCenter() : undefined), [isAdmin.value]);
+  useEffect(() => (isAdmin.value ? pollOverview() : undefined), [isAdmin.value]);
   const isAllowed = isAdmin.value && overview.problem.value?.status !== 403;
   return (
     <DraftContext.Provider value={draft}>
@@ -49,13 +61,13 @@ function SignedIn({ who }: { who: Me }) {
           <Main />
         ) : (
           <main class="admin denied">
-            <Sheet title={t("title")}>
+            <PagePane title={t("title")}>
               {isAllowed ? (
                 <Loaded<unknown> resource={overview.data.value ? schema : overview}>{() => null}</Loaded>
               ) : (
                 <Notice kind="error">{t("notAdmin")}</Notice>
               )}
-            </Sheet>
+            </PagePane>
           </main>
         )}
       </Frame>
@@ -94,7 +106,7 @@ function Main() {
 }
 
 function Page() {
-  const { page, version, section, name = "" } = asked.value;
+  const { page, version, section, name = "" } = urlQuery.value;
   const generation = useDraft().generation.value;
   const Lazy = LAZY_PAGES.get(page ?? "");
   if (Lazy) return <Lazy />;
@@ -102,6 +114,6 @@ function Page() {
   if (page === "versions") return version ? <Version key={version} version={Number(version)} /> : <Versions />;
   if (!section || !sectionSchema(section)["x-kind"]) return <Home />;
   if (!name && section === "rule") return <Rules />;
-  if (!name && !isSingle(section)) return <List key={section} section={section} />;
-  return <Entry key={`${section} ${name} ${generation}`} section={section} name={isSingle(section) ? "" : name} />;
+  if (!name && !isSingleTable(section)) return <List key={section} section={section} />;
+  return <Entry key={`${section} ${name} ${generation}`} section={section} name={isSingleTable(section) ? "" : name} />;
 }

@@ -5,7 +5,7 @@ import { setLanguage } from "../../i18n/index.ts";
 import { STAFF_LANGUAGES } from "../../i18n/staff.ts";
 import { tAdmin as t } from "../i18n.ts";
 import { Notice } from "../parts/Notice.tsx";
-import { Sheet } from "../parts/Sheet.tsx";
+import { PagePane } from "../parts/PagePane.tsx";
 
 /** A component that loads, with its translations, when it is first shown. A whole page also names its title. */
 export function lazy<Props extends object>(
@@ -26,6 +26,6 @@ export function lazy<Props extends object>(
     }, []);
     if (isLoaded) return <value.default {...props} />;
     const status = value ? <Notice kind="error">{t("page.failed")}</Notice> : <p class="soft">{t("loading")}</p>;
-    return title ? <Sheet title={t(title)}>{status}</Sheet> : status;
+    return title ? <PagePane title={t(title)}>{status}</PagePane> : status;
   };
 }

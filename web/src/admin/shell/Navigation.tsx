@@ -2,16 +2,16 @@
 
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { Button, EditIcon, ListIcon } from "../../ui/index.tsx";
 import { Checkbox } from "../form/Collections.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { countOf, isSingle } from "../model/center.ts";
+import { entryCount, isSingleTable } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { isTechnical } from "../model/view.ts";
 import { Link } from "../parts/Link.tsx";
 import { failingCount } from "../sections/Integrations.tsx";
-import { areas, isOpen, type Place } from "./areas.ts";
+import { areas, isOpen, type NavItem } from "./areas.ts";
 import { SearchResults } from "./Search.tsx";
 
 const QUERY_MAX = 100;
@@ -23,7 +23,7 @@ export function Navigation() {
   useLayoutEffect(() => {
     isExpanded.value = false;
     query.value = "";
-  }, [asked.value]);
+  }, [urlQuery.value]);
   const onKeyDown = (event: KeyboardEvent) => {
     const stops = [...(box.current?.querySelectorAll<HTMLElement>("[type=search], .admin-results a") ?? [])];
     const index = stops.indexOf(event.target as HTMLElement);
@@ -91,14 +91,18 @@ function Areas() {
   );
 }
 
-function Item({ place }: { place: Place }) {
+function Item({ place }: { place: NavItem }) {
   const { id, title, to, href } = place;
   const isChanged = useDraft().entries.value.some(({ section }) => section === id);
   return (
     <li>
       <Link to={href ?? to} aria-current={isOpen(place) ? "page" : undefined}>
         <span class="cut grow">{title}</span> {isChanged && <span class="unseen">{t("state.changed")}</span>}
-        {isChanged ? <EditIcon size="small" /> : <span class="soft small-text">{(!isSingle(id) && countOf(id)) || ""}</span>}
+        {isChanged ? (
+          <EditIcon size="small" />
+        ) : (
+          <span class="soft small-text">{(!isSingleTable(id) && entryCount(id)) || ""}</span>
+        )}
       </Link>
     </li>
   );

@@ -7,7 +7,7 @@ import { Link } from "../parts/Link.tsx";
 import { usePolled } from "../parts/poll.ts";
 
 const POLL_MS = 15_000;
-const SHOWN = 3;
+const SHOWN_MAX = 3;
 
 /** Warns on every page while a new or shorter retention period can still be corrected. */
 export function RetentionBanner() {
@@ -21,7 +21,7 @@ export function RetentionBanner() {
           {t("retention.paused")} <Link to={{ page: "privacy" }}>{t("page.privacy")}</Link>
         </p>
       )}
-      {waiting.slice(0, SHOWN).map(({ kind, service, keep, effective_at }) => (
+      {waiting.slice(0, SHOWN_MAX).map(({ kind, service, keep, effective_at }) => (
         <p key={`${kind} ${service}`}>
           {t(`retention.${kind}`, {
             service: entryName({ section: "service", name: service ?? "" }),
@@ -33,7 +33,9 @@ export function RetentionBanner() {
           </Link>
         </p>
       ))}
-      {waiting.length > SHOWN && <Link to={{ page: "privacy" }}>{t("words.more", { count: waiting.length - SHOWN })}</Link>}
+      {waiting.length > SHOWN_MAX && (
+        <Link to={{ page: "privacy" }}>{t("words.more", { count: waiting.length - SHOWN_MAX })}</Link>
+      )}
     </section>
   );
 }

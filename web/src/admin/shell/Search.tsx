@@ -8,12 +8,12 @@ import { allSettings, schemaOf } from "../model/settings.ts";
 import { choiceLabel, groupTitle, isImplied, keyLabel, pathLabel, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { addressOf, localHelp } from "../parts/Prose.tsx";
-import { areas, type Place } from "./areas.ts";
+import { areas, type NavItem } from "./areas.ts";
 import { SYNONYMS } from "./synonyms.ts";
 
-const SHOWN = 12;
+const RESULTS_MAX = 12;
 
-interface Candidate extends Place {
+interface Candidate extends NavItem {
   /** Its location in the console. */
   context: string;
   /** Further search terms. */
@@ -71,11 +71,11 @@ export function SearchResults({ query }: { query: string }) {
     <>
       <p class="soft small-text" role="status">
         {found.length > 0
-          ? t("reference.found", { shown: Math.min(SHOWN, found.length), count: found.length })
+          ? t("reference.found", { shown: Math.min(RESULTS_MAX, found.length), count: found.length })
           : t("search.none")}
       </p>
       <ul class="admin-results">
-        {found.slice(0, SHOWN).map(({ id, title, context, to, href }) => (
+        {found.slice(0, RESULTS_MAX).map(({ id, title, context, to, href }) => (
           <li key={id}>
             <Link to={href ?? to}>
               <span>{title}</span> <span class="soft small-text">{context}</span>

@@ -1,6 +1,6 @@
 /** The console's top-level entries, one for each task. */
 
-import { type Asked, asked } from "../../staff/address.ts";
+import { type UrlQuery, urlQuery } from "../../staff/address.ts";
 import { pageAddress } from "../../staff/index.ts";
 import {
   BotIcon,
@@ -33,16 +33,16 @@ const AREAS = [
   { name: "settings", Icon: SlidersIcon, ids: ["page:versions", "unit", "contacts", "reports", "storage"] },
 ] as const;
 
-export interface Place {
+export interface NavItem {
   id: string;
   title: string;
-  to: Asked;
+  to: UrlQuery;
   /** The address of a page outside the console. */
   href?: string;
 }
 
-function places(): Place[] {
-  const page = (name: string, title: Parameters<typeof t>[0]): Place => ({
+function navItems(): NavItem[] {
+  const page = (name: string, title: Parameters<typeof t>[0]): NavItem => ({
     id: `page:${name}`,
     title: t(title),
     to: name ? { page: name } : {},
@@ -60,7 +60,7 @@ function places(): Place[] {
 
 /** A place that no area lists, such as a section of a later release, is under the settings. */
 export function areas() {
-  const all = places();
+  const all = navItems();
   const listed: string[] = AREAS.flatMap(({ ids }) => ids);
   return AREAS.map(({ name, Icon, ids }) => {
     const others = name === "settings" ? all.filter(({ id }) => !listed.includes(id)) : [];
@@ -68,7 +68,7 @@ export function areas() {
   });
 }
 
-export function isOpen({ id }: Place): boolean {
-  const { page = "", section } = asked.value;
+export function isOpen({ id }: NavItem): boolean {
+  const { page = "", section } = urlQuery.value;
   return id === (page || !section ? `page:${page}` : section);
 }

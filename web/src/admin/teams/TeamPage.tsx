@@ -14,11 +14,11 @@ import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { useRules } from "../rules/stored.ts";
 import { unusedEntry } from "../sections/NewEntry.tsx";
-import { OwnHours } from "../service/OwnHours.tsx";
+import { InlineHours } from "../service/InlineHours.tsx";
 import { tTeams as t } from "./i18n.ts";
 import { languageRules, languagesOf } from "./languages.ts";
 
-const CONTROLS = { hours: (props: ControlProps) => <OwnHours {...props} noneLabel={t("inherited")} /> };
+const CONTROLS = { hours: (props: ControlProps) => <InlineHours {...props} noneLabel={t("inherited")} /> };
 
 export default function TeamPage({ stored, values }: { stored: StoredEntry; values: Values }) {
   return (

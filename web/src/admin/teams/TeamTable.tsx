@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { languageName } from "../../i18n/index.ts";
-import { type Listed, useCatalog } from "../model/catalog.ts";
+import { type CatalogEntry, useCatalog } from "../model/catalog.ts";
 import { entrySchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { schemaAt } from "../model/schema.ts";
@@ -20,7 +20,7 @@ const COLUMNS = ["hours", "reply_target", "first_reply", "next_reply", "assign_u
 export interface TeamTableProps {
   rows: { name: string; values?: Values }[];
   /** The link to a team, with the state of its pending change. */
-  nameOf: (row: TeamTableProps["rows"][number]) => ComponentChildren;
+  renderName: (row: TeamTableProps["rows"][number]) => ComponentChildren;
 }
 
 /** What applies while a key is not set. */
@@ -47,7 +47,7 @@ function Cells({ section, name, values }: { section: string; name: string; value
   });
 }
 
-function Others({ section, entries }: { section: string; entries: Listed[] }) {
+function SectionRows({ section, entries }: { section: string; entries: CatalogEntry[] }) {
   if (entries.length === 0) return null;
   return (
     <tbody>
@@ -69,7 +69,7 @@ function Others({ section, entries }: { section: string; entries: Listed[] }) {
   );
 }
 
-export default function TeamTable({ rows, nameOf }: TeamTableProps) {
+export default function TeamTable({ rows, renderName: nameOf }: TeamTableProps) {
   const draft = useDraft();
   const { rules } = useRules();
   const catalog = useCatalog("service", "channel", "tag");
@@ -97,9 +97,9 @@ export default function TeamTable({ rows, nameOf }: TeamTableProps) {
               );
             })}
           </tbody>
-          <Others section="service" entries={catalog?.("service") ?? []} />
-          <Others section="channel" entries={withTarget("channel")} />
-          <Others section="tag" entries={withTarget("tag")} />
+          <SectionRows section="service" entries={catalog?.("service") ?? []} />
+          <SectionRows section="channel" entries={withTarget("channel")} />
+          <SectionRows section="tag" entries={withTarget("tag")} />
         </table>
       </div>
       <p class="soft">{t("precedence")}</p>

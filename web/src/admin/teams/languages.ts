@@ -2,7 +2,7 @@
 
 import { asList, type Values } from "../model/values.ts";
 
-const KEYS = ["title", "order", "when", "languages", "queue"];
+const LANGUAGE_RULE_KEYS = ["title", "order", "when", "languages", "queue"];
 
 /** The rules that do nothing but send customers of some languages to this team. */
 export const languageRules = <Rule extends { values: Values }>(rules: Rule[], team: string): Rule[] =>
@@ -11,7 +11,7 @@ export const languageRules = <Rule extends { values: Values }>(rules: Rule[], te
       values["queue"] === team &&
       values["when"] === "message" &&
       "languages" in values &&
-      Object.keys(values).every((key) => KEYS.includes(key)),
+      Object.keys(values).every((key) => LANGUAGE_RULE_KEYS.includes(key)),
   );
 
 export const languagesOf = (rules: { values: Values }[]): string[] => [

@@ -16,17 +16,17 @@ import { SUBJECT } from "../email.ts";
 import en from "../i18n/en.ts";
 import { tChannel } from "../i18n.ts";
 import { authorOrApp } from "../timeline/describe.ts";
-import { Entry, EntryContext, type InCard, Status } from "../timeline/Entry.tsx";
+import { type CardOptions, Entry, EntryContext, Status } from "../timeline/Entry.tsx";
 import { FoldButton, hasFoldedText } from "../timeline/Fold.tsx";
 import { viewOf } from "../timeline/view.ts";
-import { dataAt, envelopeOf, headersOf, hiddenIn, isReceived, OTHER_SENDER, type Part } from "./emails.ts";
-import { Frame, type Shown } from "./Frame.tsx";
-import type { Folded } from "./fold.ts";
+import { dataAt, envelopeOf, headersOf, hiddenReason, isReceived, OTHER_SENDER, type Part } from "./emails.ts";
+import { Frame, type FrameState } from "./Frame.tsx";
+import type { FoldedText } from "./fold.ts";
 
 import "./cards.css";
 
 /** A long text is stored in several messages, each with its share of the new part. */
-function foldedText(parts: Part[]): Folded | undefined {
+function foldedText(parts: Part[]): FoldedText | undefined {
   const messages = parts.flatMap(({ event }) => (event.type === "message" ? [event] : []));
   if (!messages.some(hasFoldedText)) return undefined;
   const first = messages.findIndex((event) => newText(event) !== "");
@@ -46,7 +46,8 @@ function useHtml(model: ConversationView, { seq }: Event, isWanted: boolean) {
 }
 
 /** A later release may send a reason that this page does not know. */
-const whyText = (why: EmailEnvelope["html_omitted"]) => why && `card.why.${why}` in en && tChannel(`card.why.${why}`);
+const omissionText = (reason: EmailEnvelope["html_omitted"]) =>
+  reason && `card.why.${reason}` in en && tChannel(`card.why.${reason}`);
 
 export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] }) {
   const { model } = props;
@@ -55,7 +56,7 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
   const isUnfolded = useSignal(false);
   const wantsText = useSignal<boolean | null>(null);
   const showsRemote = useSignal(false);
-  const shown = useSignal<Shown | null>(null);
+  const shown = useSignal<FrameState | null>(null);
   const envelope = envelopeOf(event);
   const isText = wantsText.value ?? prefersText;
   const { html, hasFailed } = useHtml(model, event, envelope?.html === true);
@@ -67,12 +68,12 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
   const isAutomatic = event.type === "note" ? /^Automatic reply: /m.test(event.text) : role === "flow" || role === "bot";
   const status = deliveries.get(event.seq)?.status;
   const contents = parts.map((part) => part.event);
-  const hidden = !isInbound && status !== "skipped" && hiddenIn(contents, model.events.value);
+  const hidden = !isInbound && status !== "skipped" && hiddenReason(contents, model.events.value);
   const texts = parts.filter(({ kind }) => kind === "message");
   const files = parts.filter(
     (part) => part.kind !== "message" && !framed?.files.includes(amendments.get(part.event.seq)?.file?.seq ?? 0),
   );
-  const entry = (part: Part, card: Partial<InCard> = {}) => (
+  const entry = (part: Part, card: Partial<CardOptions> = {}) => (
     <Entry key={part.key} {...props} row={part} card={{ isUnfolded, ...card }} />
   );
   // A note would be shown as Markdown, and with the line that the header replaces.
@@ -117,7 +118,7 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
           </Button>
         )}
         {(hasFailed || envelope?.html_omitted) && (
-          <span>{whyText(envelope?.html_omitted) || tChannel("card.why.unavailable")}</span>
+          <span>{omissionText(envelope?.html_omitted) || tChannel("card.why.unavailable")}</span>
         )}
         <Status model={model} seq={event.seq} />
       </div>

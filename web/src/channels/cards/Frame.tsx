@@ -9,10 +9,10 @@ import type { ConversationView } from "../../conversation/index.ts";
 import { base } from "../../transport/index.ts";
 import { tChannel } from "../i18n.ts";
 import { repairContrast } from "./contrast.ts";
-import { type Folded, fold } from "./fold.ts";
+import { type FoldedText, fold } from "./fold.ts";
 
 /** What a filled frame shows. */
-export interface Shown {
+export interface FrameState {
   isFolded: boolean;
   hasRemotePictures: boolean;
   /** The `seq` of each file that appears as a picture. */
@@ -24,9 +24,9 @@ const HEIGHT_MAX = 20_000;
 /** A wide email shrinks down to this, and then scrolls. */
 const ZOOM_MIN = 0.6;
 /** An email with colors of its own was designed for white paper. */
-const COLORED = '[color], [bgcolor], [style*="color"], [style*="background"], img[src]';
+const COLORED_SELECTOR = '[color], [bgcolor], [style*="color"], [style*="background"], img[src]';
 /** The server removes these, but not from an import. Browsers open connections for them despite the policy. */
-const CONNECTING = "link, meta, base, iframe, object, embed, form";
+const CONNECTING_SELECTOR = "link, meta, base, iframe, object, embed, form";
 const STYLE = `
   html { color-scheme: light dark; color: light-dark(#132023, #e4eced); font: 14px/1.45 system-ui, sans-serif; }
   html.paper { color-scheme: only light; background: #fff; }
@@ -44,9 +44,9 @@ interface FrameProps {
   html: string;
   model: ConversationView;
   /** Absent if the whole email is shown. */
-  folded: Folded | undefined;
+  folded: FoldedText | undefined;
   showsRemote: boolean;
-  shown: Signal<Shown | null>;
+  shown: Signal<FrameState | null>;
 }
 
 /** Downloads each attached picture once. Only a type that cannot run scripts becomes a URL of this origin. */
@@ -105,23 +105,23 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
     // The content of a template loads nothing.
     const template = Object.assign(inner.createElement("template"), { innerHTML: html });
     const { content } = template;
-    for (const element of content.querySelectorAll(CONNECTING)) element.remove();
-    const now: Shown = { isFolded: !!folded && fold(content, folded), hasRemotePictures: false, files: [] };
+    for (const element of content.querySelectorAll(CONNECTING_SELECTOR)) element.remove();
+    const state: FrameState = { isFolded: !!folded && fold(content, folded), hasRemotePictures: false, files: [] };
     for (const link of content.querySelectorAll("a")) Object.assign(link, { target: "_blank", title: link.href });
     for (const body of content.querySelectorAll<HTMLElement>("div[bgcolor]"))
       body.style.backgroundColor ||= body.getAttribute("bgcolor") ?? "";
-    inner.documentElement.className = content.querySelector(COLORED) ? "paper" : "";
+    inner.documentElement.className = content.querySelector(COLORED_SELECTOR) ? "paper" : "";
     for (const picture of content.querySelectorAll("img")) {
       const [, hash, remote] = /^(?:cid:(\w{64})|https?:(.+))$/is.exec(picture.getAttribute("src")?.trim() ?? "") ?? [];
       const file = hash
         ? files.findLast(({ file, mime }) => file.includes(hash) && /^image\/(png|jpeg|gif|webp)$/.test(mime))
         : undefined;
       picture.removeAttribute("src");
-      now.hasRemotePictures ||= !!remote;
+      state.hasRemotePictures ||= !!remote;
       if (remote && showsRemote) Object.assign(picture, { referrerPolicy: "no-referrer", src: `https:${remote}` });
       else if (!file) markMissing(picture);
       else void pictureUrl(file.seq).then((url) => (url ? picture.setAttribute("src", url) : markMissing(picture)));
-      if (file) now.files.push(file.seq);
+      if (file) state.files.push(file.seq);
     }
     inner.head.replaceChildren(
       // Looking up a link's host would tell its owner that the email was opened.
@@ -132,7 +132,7 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
     inner.body.replaceChildren(content);
     if (inner.documentElement.className) repairContrast(inner.body);
     resize(current, inner);
-    shown.value = now;
+    shown.value = state;
     let request = 0;
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(request);

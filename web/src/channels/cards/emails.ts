@@ -13,7 +13,7 @@ export type EmailRow = LinkedRow & { parts?: [Part, ...Part[]] };
 /** The server's first line in another person's email. */
 export const OTHER_SENDER = /^Email from (\S+)( \(not verified\))?\n\n/;
 /** Milliseconds within which messages without an envelope have probably left as one email. */
-const BATCH_MS = 60_000;
+const SAME_EMAIL_WITHIN_MS = 60_000;
 
 export const envelopeOf = (event: Event): EmailEnvelope | undefined => ("envelope" in event ? event.envelope : undefined);
 
@@ -30,7 +30,7 @@ function startsEmail(event: Event, model: ConversationView): boolean {
   return event.audience === "all" && viewOf(model).peek().isEmail;
 }
 
-function continues(parts: [Part, ...Part[]], event: Event, model: ConversationView): boolean {
+function continuesEmail(parts: [Part, ...Part[]], event: Event, model: ConversationView): boolean {
   const [{ event: first }] = parts;
   const envelope = envelopeOf(first);
   if (envelope || envelopeOf(event)) return event.seq < first.seq + (envelope?.parts ?? 0);
@@ -38,7 +38,7 @@ function continues(parts: [Part, ...Part[]], event: Event, model: ConversationVi
   if (isReceived(first, model)) return isSameAuthor && event.at === first.at && event.seq === first.seq + parts.length;
   // Until they are sent, each can be canceled alone.
   const isSent = ({ seq }: Event) => viewOf(model).peek().deliveries.get(seq)?.status === "sent";
-  return isSameAuthor && isSent(first) && isSent(event) && Date.parse(event.at) - Date.parse(first.at) < BATCH_MS;
+  return isSameAuthor && isSent(first) && isSent(event) && Date.parse(event.at) - Date.parse(first.at) < SAME_EMAIL_WITHIN_MS;
 }
 
 export function groupEmails(rows: LinkedRow[], own: ConversationView): EmailRow[] {
@@ -48,7 +48,7 @@ export function groupEmails(rows: LinkedRow[], own: ConversationView): EmailRow[
     const open = out.findLast(({ kind }) => kind !== "new");
     const parts = (open?.linked?.model ?? own) === model ? open?.parts : undefined;
     if (!isContent(row)) out.push(row);
-    else if (parts && continues(parts, row.event, model)) parts.push(row);
+    else if (parts && continuesEmail(parts, row.event, model)) parts.push(row);
     else out.push(startsEmail(row.event, model) ? { ...row, parts: [row] } : row);
   }
   return out;
@@ -58,7 +58,7 @@ export function groupEmails(rows: LinkedRow[], own: ConversationView): EmailRow[
  * Why a part of an outgoing email is hidden, if one is. A redaction counts as `masked` too, and once the
  * conversation has stopped, no event tells the two apart.
  */
-export function hiddenIn(parts: readonly Event[], events: readonly Event[]): "masked" | "redacted" | "hidden" | undefined {
+export function hiddenReason(parts: readonly Event[], events: readonly Event[]): "masked" | "redacted" | "hidden" | undefined {
   const concerns = (event: Event) => "of" in event && parts.some(({ seq }) => seq === event.of);
   const redaction = events.find((event) => event.type === "message_redacted" && concerns(event));
   const sending = events.find((event) => event.type === "delivery_recorded" && event.outcome === "sent" && concerns(event));

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
-import { type Folded, fold } from "./fold.ts";
+import { type FoldedText, fold } from "./fold.ts";
 
-function folded(html: string, text: Folded): string {
+function folded(html: string, text: FoldedText): string {
   const template = Object.assign(document.createElement("template"), { innerHTML: html });
   fold(template.content, text);
   return template.innerHTML;

@@ -4,26 +4,27 @@
  */
 
 /** The text of an email: its folded start, its new part and its folded end. */
-export type Folded = readonly [above: string, shown: string, below: string];
+export type FoldedText = readonly [above: string, shown: string, below: string];
 
 /** The letters before and after a place by which it is recognized. */
-const CONTEXT = { before: 24, after: 12 };
+const CONTEXT_LETTERS = { before: 24, after: 12 };
 /** What only the text has: link targets, marks for pictures, the numbers of a list, and words in a rule. */
-const MARKS = /<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm;
+const TEXT_ONLY_MARKS =
+  /<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm;
 const LETTER = /[\p{L}\p{N}]/gu;
 const VISIBLE = /[\p{L}\p{N}\p{Extended_Pictographic}]/u;
 
 const lettersOf = (text: string): string => text.match(LETTER)?.join("") ?? "";
 /** With and without the marks, because a sender may also have typed them. */
-const readings = (text: string): string[] => [text.replace(MARKS, ""), text].map(lettersOf);
+const letterVariants = (text: string): string[] => [text.replace(TEXT_ONLY_MARKS, ""), text].map(lettersOf);
 
 /** The offset in `letters` between these texts. Of several, the one nearest to the expected one. */
-function findJoint(letters: string, before: string, after: string): number | undefined {
+function findBoundary(letters: string, before: string, after: string): number | undefined {
   const found: { at: number; distance: number }[] = [];
-  for (const left of readings(before)) {
-    for (const right of readings(after).filter(Boolean)) {
-      const tail = left.slice(-CONTEXT.before);
-      const joint = tail + right.slice(0, CONTEXT.after);
+  for (const left of letterVariants(before)) {
+    for (const right of letterVariants(after).filter(Boolean)) {
+      const tail = left.slice(-CONTEXT_LETTERS.before);
+      const joint = tail + right.slice(0, CONTEXT_LETTERS.after);
       for (let at = letters.indexOf(joint); at >= 0 && tail; at = letters.indexOf(joint, at + 1))
         found.push({ at: at + tail.length, distance: Math.abs(at + tail.length - left.length) });
     }
@@ -45,18 +46,18 @@ function trim(parent: Node, end: "firstChild" | "lastChild"): void {
 }
 
 /** Removes the folded parts. Returns whether it found any. */
-export function fold(content: DocumentFragment, [above, shown, below]: Folded): boolean {
+export function fold(content: DocumentFragment, [above, shown, below]: FoldedText): boolean {
   const walker = content.ownerDocument.createTreeWalker(content, NodeFilter.SHOW_TEXT);
-  const places: [Node, number][] = [];
+  const positions: [Node, number][] = [];
   let letters = "";
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     for (const { 0: letter, index } of (node.textContent ?? "").matchAll(LETTER)) {
       letters += letter;
-      while (places.length < letters.length) places.push([node, index]);
+      while (positions.length < letters.length) positions.push([node, index]);
     }
   }
-  const start = places[findJoint(letters, above, shown + below) ?? -1];
-  const end = places[findJoint(letters, above + shown, below) ?? -1];
+  const start = positions[findBoundary(letters, above, shown + below) ?? -1];
+  const end = positions[findBoundary(letters, above + shown, below) ?? -1];
   const range = content.ownerDocument.createRange();
   if (end) {
     range.selectNodeContents(content);

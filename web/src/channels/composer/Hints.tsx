@@ -63,7 +63,7 @@ export function ChannelStatus({ channel, text: typed, content }: MessageProps) {
 
 export function SmsCount({ text }: { text: string }) {
   if (!text.trim()) return null;
-  const { segments, forcesUcs2 } = smsLength(text.trim());
+  const { segments, ucs2Character: forcesUcs2 } = smsLength(text.trim());
   return (
     <>
       <span>{tChannel("sms.segments", { count: segments })}</span>

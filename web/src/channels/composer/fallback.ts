@@ -11,7 +11,7 @@ export interface Fallback {
   text: string;
 }
 
-const lines = (parts: readonly (string | undefined)[]): string => parts.filter((part) => part?.trim()).join("\n");
+const joinLines = (parts: readonly (string | undefined)[]): string => parts.filter((part) => part?.trim()).join("\n");
 
 /** Null if the channel displays the content natively. */
 export function fallbackOf(text: string, content: Content | undefined, channel: ChannelCapabilities): Fallback | null {
@@ -21,7 +21,9 @@ export function fallbackOf(text: string, content: Content | undefined, channel: 
     case "quick_replies":
     case "list":
     case "time":
-      return hasButtons(content, channel) ? null : { kind: "menu", text: lines([introText(text, content), menu(content.items)]) };
+      return hasButtons(content, channel)
+        ? null
+        : { kind: "menu", text: joinLines([introText(text, content), menuText(content.items)]) };
     case "cards":
       return hasCarousel(content, channel) ? null : { kind: "cards", text: cardSequence(introText(text, content), content) };
     case "link":
@@ -44,8 +46,8 @@ function hasCarousel({ items }: Content, { cards }: ChannelCapabilities): boolea
   return items.every(({ actions = [] }) => actions.length <= cards.max_actions);
 }
 
-function menu(items: readonly Pick<ContentItem, "title" | "text" | "section">[], first = 1): string {
-  return lines(
+function menuText(items: readonly Pick<ContentItem, "title" | "text" | "section">[], first = 1): string {
+  return joinLines(
     items.flatMap(({ title, text, section }, at) => [
       section === items[at - 1]?.section ? undefined : section,
       `${first + at}. ${title}${text ? ` - ${text}` : ""}`,
@@ -59,13 +61,13 @@ function cardSequence(text: string, { items }: Content): string {
     const answers = actions.filter(({ url }) => !url);
     const links = actions.filter(({ url }) => url).map((link) => `${link.title}: ${link.url}`);
     number += answers.length;
-    return lines([title, description, image, ...links, menu(answers, number - answers.length)]);
+    return joinLines([title, description, image, ...links, menuText(answers, number - answers.length)]);
   });
   return [text, ...cards].filter(Boolean).join("\n\n");
 }
 
 function textLink(text: string, { title, text: description, url }: ContentItem): Fallback {
-  return { kind: "link", text: lines([text, ...[title, description, url].filter((line) => line && !text.includes(line))]) };
+  return { kind: "link", text: joinLines([text, ...[title, description, url].filter((line) => line && !text.includes(line))]) };
 }
 
 const isImage = (url = ""): boolean => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(url);

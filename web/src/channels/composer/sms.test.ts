@@ -21,10 +21,10 @@ test.each([
 });
 
 test("the first character outside GSM-7 is named", () => {
-  expect(smsLength("Grüße @ 5€ [ok]\n").forcesUcs2).toBeUndefined();
-  expect(smsLength("cafe\u0301").forcesUcs2).toBeUndefined();
-  expect(smsLength("a `b` – c").forcesUcs2).toBe("`");
-  expect(smsLength("ok 😀").forcesUcs2).toBe("😀");
+  expect(smsLength("Grüße @ 5€ [ok]\n").ucs2Character).toBeUndefined();
+  expect(smsLength("cafe\u0301").ucs2Character).toBeUndefined();
+  expect(smsLength("a `b` – c").ucs2Character).toBe("`");
+  expect(smsLength("ok 😀").ucs2Character).toBe("😀");
   expect(characterName("’")).toBe("’ (U+2019)");
   expect(characterName("\u00a0")).toBe("U+00A0");
 });
@@ -38,6 +38,6 @@ test.runIf(SAMPLES)("the count agrees with another calculator", () => {
     // The server normalizes before it sends, and the other calculator does not.
     if (text !== text.normalize("NFC")) continue;
     const counted = smsLength(text);
-    expect([counted.forcesUcs2 ? "UCS-2" : "GSM-7", counted.segments], text).toEqual([encoding, segments]);
+    expect([counted.ucs2Character ? "UCS-2" : "GSM-7", counted.segments], text).toEqual([encoding, segments]);
   }
 });

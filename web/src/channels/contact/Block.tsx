@@ -11,7 +11,7 @@ import { tChannel } from "../i18n.ts";
 
 import "../channels.css";
 
-const DAYS = [1, 7, 30, 90, 365];
+const DAY_CHOICES = [1, 7, 30, 90, 365];
 const DEFAULT_DAYS = 7;
 
 interface BlockProps {
@@ -26,18 +26,18 @@ interface BlockProps {
 export function BlockControl({ session, name, isOnChannel, revision }: BlockProps) {
   const path = { session };
   const status = useResource(() => callStaff("GET /v1/sessions/{session}/block", { path }), session, revision);
-  const isAsking = useSignal(false);
+  const isConfirming = useSignal(false);
   const { busy, error, run } = useAction();
   const change = (request: () => Promise<BlockStatus>) =>
     run(async () => {
       const changed = await request();
       status.cancel();
       status.data.value = changed;
-      isAsking.value = false;
+      isConfirming.value = false;
     });
-  const ask = (isOpen: boolean) => () => {
+  const setConfirming = (isOpen: boolean) => () => {
     error.value = "";
-    isAsking.value = isOpen;
+    isConfirming.value = isOpen;
   };
   const block = (fields: FormData) =>
     change(() => retryStaff("PUT /v1/sessions/{session}/block", { path, body: { for: `${fields.get("days")}d` } }));
@@ -53,18 +53,18 @@ export function BlockControl({ session, name, isOnChannel, revision }: BlockProp
           </span>
         )}
         {/* One element for both states, so that it keeps the focus. */}
-        <Button small {...(until ? {} : { bare: true, icon: BlockIcon })} onClick={until ? unblock : ask(true)}>
+        <Button small {...(until ? {} : { bare: true, icon: BlockIcon })} onClick={until ? unblock : setConfirming(true)}>
           {tChannel(until ? "block.lift" : "block.open")}
         </Button>
       </div>
-      {isAsking.value ? (
+      {isConfirming.value ? (
         <FormDialog
           title={tChannel("block.title", { name: isolate(name) })}
           action={tChannel("block.open")}
           disabled={busy.value}
           error={error.value}
           onSubmit={block}
-          onClose={ask(false)}
+          onClose={setConfirming(false)}
         >
           <p>{tChannel(isOnChannel ? "block.channel" : "block.web")}</p>
           <Duration />
@@ -83,7 +83,7 @@ function Duration() {
       name="days"
       label={tChannel("block.for")}
       value={days.value}
-      choices={DAYS.map((count) => ({ value: String(count), label: tChannel("block.days", { count }) }))}
+      choices={DAY_CHOICES.map((count) => ({ value: String(count), label: tChannel("block.days", { count }) }))}
       onChange={({ currentTarget }) => (days.value = currentTarget.value)}
     />
   );

@@ -7,10 +7,10 @@ import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
 import { mayRedact, RedactDialog } from "./RedactDialog.tsx";
-import { dataTargets, type Target } from "./targets.ts";
+import { dataTargets, type RedactionTarget } from "./targets.ts";
 
 export function RedactDataMenu({ model }: { model: ConversationModel }) {
-  const chosen = useSignal<Target | null>(null);
+  const chosen = useSignal<RedactionTarget | null>(null);
   if (!mayRedact(model)) return null;
   const targets = dataTargets(model.events.value);
   return (

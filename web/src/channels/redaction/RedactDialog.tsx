@@ -11,8 +11,8 @@ import { useAction } from "../../staff/requests.ts";
 import { redactText } from "../../transport/index.ts";
 import { FORWARDED_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
-import { locate, type Selected, toRanges } from "./ranges.ts";
-import type { Target } from "./targets.ts";
+import { locateSelection, type TextSelection, toRanges } from "./ranges.ts";
+import type { RedactionTarget } from "./targets.ts";
 
 import "./redaction.css";
 
@@ -22,12 +22,12 @@ export const redactionCount = signal(0);
 export const mayRedact = (model: ConversationView): model is StaffConversationModel =>
   model instanceof StaffConversationModel && (isSupervisor.value || isAdmin.value);
 
-export interface Redactable extends Target {
-  selected: Selected | null;
+export interface Redactable extends RedactionTarget {
+  selected: TextSelection | null;
 }
 
 /** What the user has selected in the message text within `row`. */
-export function selectedIn(row: Element | null, foldedAbove = ""): Selected | null {
+export function selectedIn(row: Element | null, foldedAbove = ""): TextSelection | null {
   const selection = getSelection();
   if (!selection?.rangeCount) return null;
   const range = selection.getRangeAt(0);
@@ -65,7 +65,7 @@ export function RedactDialog({ model, message, onClose }: RedactDialogProps) {
   const { versions, text, selected } = message;
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  const span = useSignal(locate(text, selected));
+  const span = useSignal(locateSelection(text, selected));
   const { busy, error, run } = useAction();
   // A textarea would drop carriage returns, which shifts the positions.
   const shown = text.replaceAll("\r", " ");

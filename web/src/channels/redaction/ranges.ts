@@ -16,7 +16,7 @@ export function toRanges(text: string, { from, to }: Span): TextRange[] {
 }
 
 /** Text that is selected in a rendered message, and the rendered text before it. */
-export interface Selected {
+export interface TextSelection {
   before: string;
   text: string;
 }
@@ -25,7 +25,7 @@ export interface Selected {
  * Finds a selection in the stored text, which may have Markdown that is not displayed. It is the occurrence with
  * the same number. The span is empty if the text is not found.
  */
-export function locate(text: string, selected: Selected | null): Span {
+export function locateSelection(text: string, selected: TextSelection | null): Span {
   if (!selected?.text) return { from: 0, to: 0 };
   const { before, text: wanted } = selected;
   const earlier = positions(before + wanted, wanted).length - 1;

@@ -3,7 +3,7 @@
 import type { Event } from "../../api/index.ts";
 import type { Amendment } from "../timeline/amendments.ts";
 
-export interface Target {
+export interface RedactionTarget {
   /** The `seq` of the event and of each later version, oldest first. */
   versions: number[];
   /** The text of the last version. */
@@ -13,7 +13,7 @@ export interface Target {
 }
 
 /** What a row of the timeline shows. */
-export function targetOf(event: Event, { edits = [], caption, file }: Amendment = {}): Target | null {
+export function targetOf(event: Event, { edits = [], caption, file }: Amendment = {}): RedactionTarget | null {
   const own = (field: string, text: string | undefined) => (text ? { versions: [event.seq], text, field } : null);
   if (event.type === "message" || event.type === "note") return { versions: [event.seq, ...edits], text: event.text };
   if (caption) return { versions: edits, text: caption };
@@ -29,7 +29,7 @@ export function targetOf(event: Event, { edits = [], caption, file }: Amendment 
 }
 
 /** The customer's nicknames, attributes, userdata and actions' values that are still readable, including earlier ones. */
-export function dataTargets(events: readonly Event[]): Required<Target>[] {
+export function dataTargets(events: readonly Event[]): Required<RedactionTarget>[] {
   const values = (seq: number, prefix: string, map: Record<string, string> = {}) =>
     Object.entries(map).map(([key, text]) => ({ versions: [seq], text, field: prefix + key }));
   const all = events.flatMap((event) => {

@@ -5,7 +5,7 @@ import { type ComponentChildren, type ComponentType, createContext } from "preac
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
-import { ConversationModel, type ConversationView, Linked } from "../../conversation/index.ts";
+import { ConversationModel, type ConversationView, LinkedText } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
@@ -46,7 +46,7 @@ export interface EntryOptions {
 export const EntryContext = createContext<EntryOptions>({});
 
 /** How a card shows a part of its email. The card has the recipients and the status. */
-export interface InCard {
+export interface CardOptions {
   isUnfolded: Signal<boolean>;
   /** Whether the email's HTML is shown instead. */
   isReplaced?: boolean;
@@ -54,11 +54,11 @@ export interface InCard {
   body?: ComponentChildren;
 }
 
-export function Entry({ card, ...props }: RowProps & { card?: InCard }) {
+export function Entry({ card, ...props }: RowProps & { card?: CardOptions }) {
   const { row, model } = props;
   const options = useContext(EntryContext);
   const isUnfolded = card?.isUnfolded ?? { value: false };
-  if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
+  if (row.kind === "line" && row.folded) return <RoutineEvents {...props} rows={row.folded} />;
   if (row.kind === "line" && row.event.type === "action") return <ActionLine model={model} event={row.event} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event))))
@@ -130,13 +130,13 @@ export function Status({ model, seq }: { model: ConversationView; seq: number })
       delivery={delivery}
       lacksReceipts={options.lacksReceipts === true}
       hasSendDelay={options.hasSendDelay === true}
-      onResend={options.canWrite ? () => request(model, "resend", seq) : undefined}
-      onCancel={options.canWrite ? () => request(model, "retract", seq) : undefined}
+      onResend={options.canWrite ? () => queueWrite(model, "resend", seq) : undefined}
+      onCancel={options.canWrite ? () => queueWrite(model, "retract", seq) : undefined}
     />
   );
 }
 
-function Routine({ rows, ...props }: RowProps & { rows: RowProps["row"][] }) {
+function RoutineEvents({ rows, ...props }: RowProps & { rows: RowProps["row"][] }) {
   return (
     <details class="events">
       <summary>{tStaff("event.folded", { count: rows.length })}</summary>
@@ -148,7 +148,7 @@ function Routine({ rows, ...props }: RowProps & { rows: RowProps["row"][] }) {
 }
 
 /** Queues the write once, in place of an earlier one that was rejected. */
-function request(model: ConversationView, op: "resend" | "retract", seq: number): void {
+function queueWrite(model: ConversationView, op: "resend" | "retract", seq: number): void {
   if (!(model instanceof ConversationModel)) return;
   const earlier = model.thread.outbox.find(({ frame }) => frame.op === op && frame.seq === seq);
   if (earlier && earlier.state !== "refused") return;
@@ -177,7 +177,7 @@ function Caption({ text }: { text: string }) {
       <div class="message theirs customer">
         <div class="what">
           <p class="text" dir="auto">
-            <Linked text={text} />
+            <LinkedText text={text} />
           </p>
         </div>
       </div>
@@ -265,7 +265,7 @@ function Retract({ event, model }: { event: Event; model: ConversationView }) {
   }, [deadline]);
   if (left <= 0) return null;
   const press = () => {
-    if (isConfirming.value) request(model, "retract", event.seq);
+    if (isConfirming.value) queueWrite(model, "retract", event.seq);
     isConfirming.value = !isConfirming.value;
   };
   return (

@@ -16,7 +16,7 @@ export function PendingFile({
   event: EventOf<"attachment_pending">;
   failure: AttachmentFailure | undefined;
 }) {
-  const why = failure && (`file.failed.${failure}` in en ? failure : "unavailable");
+  const reason = failure && (`file.failed.${failure}` in en ? failure : "unavailable");
   return (
     <>
       <p class="row">
@@ -26,7 +26,7 @@ export function PendingFile({
         </span>
         {event.bytes !== undefined && <span class="soft">{size(event.bytes)}</span>}
       </p>
-      <p class={`small-text ${why ? "trouble" : "soft"}`}>{tChannel(why ? `file.failed.${why}` : "file.pending")}</p>
+      <p class={`small-text ${reason ? "trouble" : "soft"}`}>{tChannel(reason ? `file.failed.${reason}` : "file.pending")}</p>
     </>
   );
 }

@@ -72,7 +72,7 @@ export function StaffTimeline({
         events={events}
         Row={OwnOrLinked}
         fold={(rows) => foldRoutine(groupEmails(withLinked(rows, linked.value), model))}
-        limit={topOfLatestEmail}
+        maxScrollTop={topOfLatestEmail}
         describe={describeAll}
         author={authorOrApp}
         whisper={(row, of) => whisperLabel(row.event, of)}

@@ -31,7 +31,7 @@ export function DeliveryStatus({ delivery, lacksReceipts, hasSendDelay, onResend
   const isFinal = status === "sent" && lacksReceipts;
   const hasFailed = status === "failed";
   // A later release may send a reason that this page does not know.
-  const why = reason && `reason.${reason}` in en ? tChannel(`reason.${reason}`) : "";
+  const reasonText = reason && `reason.${reason}` in en ? tChannel(`reason.${reason}`) : "";
   return (
     <>
       {fallback && <span>{tChannel("status.fallback")}</span>}
@@ -43,7 +43,7 @@ export function DeliveryStatus({ delivery, lacksReceipts, hasSendDelay, onResend
       {hasFailed && reached && reached !== "sent" && <span>{tChannel(`status.${reached}`)}</span>}
       <span class={`delivery ${status}`} title={isFinal ? tChannel("status.final") : code && tChannel("status.code", { code })}>
         <StatusIcon size="small" /> {tChannel(`status.${status}`)}
-        {why && `${status === "retrying" ? "." : ":"} ${why}`}
+        {reasonText && `${status === "retrying" ? "." : ":"} ${reasonText}`}
         {isFinal && <span class="unseen">. {tChannel("status.final")}</span>}
       </span>
       {hasFailed && onResend && (

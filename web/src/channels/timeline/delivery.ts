@@ -35,7 +35,7 @@ export function deliveriesOf(events: readonly Event[]): Map<number, Delivery> {
     if (!("target" in event && "of" in event) || event.target !== channel.target) continue;
     const known = all.get(event.of);
     if (event.type === "resend_requested") all.set(event.of, { status: "sending", position: event.seq });
-    if (event.type === "delivery_recorded" && known) all.set(event.of, recorded(known, event));
+    if (event.type === "delivery_recorded" && known) all.set(event.of, applyRecord(known, event));
     if (event.type === "delivery_status") applyReceipt(all, event);
   }
   const retried = [...all.values()].find(({ status }) => status === "retrying");
@@ -52,7 +52,7 @@ function isOutbound(event: Event, customer: number | undefined): boolean {
   return isContent && reachesCustomer && !isFromChannel && event.by !== customer;
 }
 
-function recorded(known: Delivery, record: EventOf<"delivery_recorded">): Delivery {
+function applyRecord(known: Delivery, record: EventOf<"delivery_recorded">): Delivery {
   const { outcome, more, reason, code } = record;
   const next = {
     ...known,
@@ -83,15 +83,15 @@ function applyReceipt(all: Map<number, Delivery>, receipt: EventOf<"delivery_sta
     all.set(of, { ...named, status, reason, code });
     return;
   }
-  all.set(of, advanced(named, status));
+  all.set(of, applyProgress(named, status));
   if (!receipt.up_to) return;
   for (const [seq, earlier] of all) {
     const isCovered = earlier.position < named.position && (earlier.status === "sent" || earlier.status === "delivered");
-    if (isCovered) all.set(seq, advanced(earlier, status));
+    if (isCovered) all.set(seq, applyProgress(earlier, status));
   }
 }
 
-function advanced(known: Delivery, progress: Progress): Delivery {
+function applyProgress(known: Delivery, progress: Progress): Delivery {
   const reached = furthest(known.reached, progress);
   // A failure or cancellation without any progress was an unknown outcome, which this receipt resolves.
   const isSettled =

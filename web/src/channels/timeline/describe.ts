@@ -4,7 +4,7 @@ import type { Event, MessagingEvent } from "../../api/index.ts";
 import type { ConversationView } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
-import { DEFERRED } from "../../staff/deferral.ts";
+import { DEFERRED_KEY } from "../../staff/deferral.ts";
 import { authorOf } from "../../staff/describe.ts";
 import { ASKED_BY, CC, FORWARDED_TO, REPLY_CC, SPAM_SUSPECTED, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
@@ -14,11 +14,11 @@ import { viewOf } from "./view.ts";
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
 /** The userdata that the header, the cards and the editor show. */
-const UNLISTED = [CC, WRITTEN_TO, REPLY_CC, SPAM_SUSPECTED, ASKED_BY, "system.sent_by"];
+const UNLISTED_KEYS = [CC, WRITTEN_TO, REPLY_CC, SPAM_SUSPECTED, ASKED_BY, "system.sent_by"];
 /** These describe a chat, in which people come and go. */
 const CHAT_EVENTS: readonly Event["type"][] = ["joined", "left", "away", "back", "idle_alert", "closed"];
 /** Userdata that the cards of emails show, or that only concerns a chat. */
-const EMAIL_KEYS = [SUBJECT, DEFERRED];
+const EMAIL_KEYS = [SUBJECT, DEFERRED_KEY];
 
 function isShownWithEmails(event: Event): boolean {
   if (event.type === "data") return !EMAIL_KEYS.some((key) => key in event.set || event.removed?.includes(key));
@@ -35,7 +35,7 @@ export function describeMessaging(event: Event, model: ConversationView): string
       return event.name || tChannel("file.unnamed");
     case "data": {
       if (event.set[FORWARDED_TO]) return tChannel("email.forwarded");
-      if (UNLISTED.some((key) => key in event.set || event.removed?.includes(key))) return null;
+      if (UNLISTED_KEYS.some((key) => key in event.set || event.removed?.includes(key))) return null;
       const entry = ENTRY_KEYS.flatMap((key) => event.set[`system.${key}`] ?? []).slice(0, 2);
       return entry.length > 0 ? tChannel("event.entry", { entry: entry.map(isolate).join(" · ") }) : undefined;
     }

@@ -4,7 +4,7 @@ import { type ReadonlySignal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Event, EventOf } from "../../api/index.ts";
 import type { ConversationModel, Row } from "../../conversation/index.ts";
-import { rows } from "../../conversation/timeline/rows.ts";
+import { buildRows } from "../../conversation/timeline/rows.ts";
 import { isolate } from "../../i18n/index.ts";
 import { daysBetween } from "../../i18n/time.ts";
 import { readRecord } from "../../staff/record.ts";
@@ -65,7 +65,7 @@ async function readLinked(own: ConversationModel, through: string): Promise<Link
 }
 
 /** Milliseconds after which a new link is read again, because the second write of its merge follows it. */
-const CONFIRM_AFTER = 2000;
+const CONFIRM_AFTER_MS = 2000;
 
 const isRedaction = (event: Event): boolean => event.type === "message_redacted" || "masked" in event;
 
@@ -81,7 +81,7 @@ export function useLinked(model: ConversationModel, through: string): ReadonlySi
       if (read) journals.value = read;
     });
     const isMissing = () => !resource.data.peek()?.some(({ link }) => link.linked_session === latest.linked_session);
-    const timer = setTimeout(() => isMissing() && void resource.load(), CONFIRM_AFTER);
+    const timer = setTimeout(() => isMissing() && void resource.load(), CONFIRM_AFTER_MS);
     void resource.load();
     return () => {
       clearTimeout(timer);
@@ -104,7 +104,7 @@ function rowsOf({ link, model }: LinkedJournal): LinkedRow[] {
   const label = tChannel(`linked.${link.relation}`, { subject: isolate(subjectOf(model)) });
   // A file from a channel is shown in the row of its announcement.
   const describe = (event: Event) => (event.type === "attachment_pending" ? (event.name ?? "") : null);
-  const all = rows(viewOf(model).peek().events, { model, describe }).filter(({ kind }) => kind !== "day");
+  const all = buildRows(viewOf(model).peek().events, { model, describe }).filter(({ kind }) => kind !== "day");
   return all.map((row) => ({ ...row, key: `${model.session}.${row.key}`, linked: { model, label } }));
 }
 

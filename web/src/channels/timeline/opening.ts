@@ -22,12 +22,12 @@ export interface Opening {
 }
 
 /** Events per request, and requests per conversation: greetings and flow steps can precede the first message. */
-const EVENTS = 20;
-const PAGES = 5;
+const EVENTS_PER_PAGE = 20;
+const PAGES_MAX = 5;
 /** Requests in flight. Browsers allow six connections per host, and opening a transcript must not wait. */
-const LANES = 3;
+const CONCURRENT_READS = 3;
 /** More characters than a row can show. */
-const LENGTH = 200;
+const TEXT_LENGTH_MAX = 200;
 
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
@@ -40,14 +40,14 @@ export function openingOf(events: readonly Event[]): Opening {
   const first = question ?? (imported && messages[0]);
   const data = events.map((event) => (event.type === "created" ? event.data : event.type === "data" ? event.set : undefined));
   const subject = data.find((set) => set?.[SUBJECT])?.[SUBJECT] ?? imported?.["import.subject"] ?? "";
-  const text = ((first && messageText(first)) ?? "").slice(0, LENGTH);
+  const text = ((first && messageText(first)) ?? "").slice(0, TEXT_LENGTH_MAX);
   return { nick: customers[0]?.nick ?? "", subject, text, isSample: isSample(events), data: Object.assign({}, ...data) };
 }
 
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {
   const events: Event[] = [];
-  for (let page = 0, from = 0; page < PAGES && isWanted(); page += 1) {
-    const query = { from, limit: EVENTS, wait: 0 };
+  for (let page = 0, from = 0; page < PAGES_MAX && isWanted(); page += 1) {
+    const query = { from, limit: EVENTS_PER_PAGE, wait: 0 };
     const got = await callStaff("GET /v1/sessions/{session}/events", { path: { session }, query });
     events.push(...got.events);
     if (!got.more || openingOf(events).text) break;
@@ -60,7 +60,7 @@ const lanes: Promise<unknown>[] = [];
 
 /** Queues the read. Null if the conversation cannot be read; no request is made once `isWanted` is false. */
 export function loadOpening(session: string, isWanted: () => boolean): Promise<Opening | null> {
-  const previous = lanes.length < LANES ? Promise.resolve() : (lanes.shift() ?? Promise.resolve());
+  const previous = lanes.length < CONCURRENT_READS ? Promise.resolve() : (lanes.shift() ?? Promise.resolve());
   const loaded = previous.then(() => withRetry(() => read(session, isWanted))).catch(() => null);
   lanes.push(loaded);
   return loaded;

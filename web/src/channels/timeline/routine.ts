@@ -3,7 +3,7 @@
 import type { Event } from "../../api/index.ts";
 import type { Row } from "../../conversation/timeline/rows.ts";
 
-const ROUTINE: readonly Event["type"][] = [
+const ROUTINE_EVENTS: readonly Event["type"][] = [
   "data",
   "identified",
   "queued",
@@ -23,7 +23,7 @@ const ROUTINE: readonly Event["type"][] = [
 ];
 
 const isRoutine = (row: Row | undefined): row is Row & { kind: "line" } =>
-  row?.kind === "line" && ROUTINE.includes(row.event.type);
+  row?.kind === "line" && ROUTINE_EVENTS.includes(row.event.type);
 
 /** The last row stays visible, because it says what has just happened. */
 export function foldRoutine(rows: Row[]): Row[] {

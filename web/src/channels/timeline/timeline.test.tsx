@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
 import { ConversationModel } from "../../conversation/index.ts";
 import { Store } from "../../transport/index.ts";
-import { hiddenIn } from "../cards/emails.ts";
+import { hiddenReason } from "../cards/emails.ts";
 import { amend } from "./amendments.ts";
 import { deliveriesOf } from "./delivery.ts";
 import { StaffTimeline } from "./StaffTimeline.tsx";
@@ -50,7 +50,7 @@ test("a message is sent once its last part is, and its status only advances", ()
 test("an email counts as masked for its recipient only if no redaction can have hidden the text", () => {
   const why = (...later: object[]) => {
     const events = journal(TARGET, say(AGENT, "****", { masked: 1 }), ...later);
-    return hiddenIn(events.slice(1, 2), events);
+    return hiddenReason(events.slice(1, 2), events);
   };
   const [sent, redaction] = [record(2, "sent"), { type: "message_redacted", of: 2, ranges: [] }];
   expect(why(sent, { ...redaction, of: 1 })).toBe("masked");

@@ -4,10 +4,10 @@ import { computed, type ReadonlySignal } from "@preact/signals";
 import type { ConversationView } from "../../conversation/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { channelName } from "../session.ts";
-import { type Amended, amend } from "./amendments.ts";
+import { type AmendedEvents, amend } from "./amendments.ts";
 import { type Delivery, deliveriesOf } from "./delivery.ts";
 
-interface View extends Amended {
+interface View extends AmendedEvents {
   channel: string;
   /** Whether that is an email channel. */
   isEmail: boolean;

@@ -5,7 +5,7 @@ import { withRetry } from "../../../client/src/index.ts";
 import type { ServiceShown } from "../../api/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { Button } from "../../ui/index.tsx";
-import { asked } from "../asked.ts";
+import { urlOptions } from "../asked.ts";
 import { t } from "../i18n.ts";
 import { client } from "../storage.ts";
 import { browserPush } from "./push.ts";
@@ -13,9 +13,9 @@ import { browserPush } from "./push.ts";
 /** Nothing happens before the click, because mail scanners open links. */
 export function Prompt({ service: { value: service } }: { service: ReadonlySignal<ServiceShown | null> }) {
   const result = useSignal<"ask" | "done" | "failed">("ask");
-  const { unsubscribe } = asked;
+  const { unsubscribe } = urlOptions;
   const topic = unsubscribe ? "emails" : "notify";
-  const title = asked.title || displayTitle(asked.service, service?.title);
+  const title = urlOptions.title || displayTitle(urlOptions.service, service?.title);
   const act = async () => {
     if (!unsubscribe) return browserPush.value?.subscribeForOpener(service?.vapid_key ?? "");
     const { session, token } = unsubscribe;

@@ -3,7 +3,7 @@
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import { type Conversation, type Problem, type Store, uid } from "../../../client/src/index.ts";
 import type { ServiceShown } from "../../api/index.ts";
-import { asked, isFramed } from "../asked.ts";
+import { isFramed, urlOptions } from "../asked.ts";
 import type { Subscription } from "./subscription.ts";
 
 interface Choice {
@@ -13,7 +13,7 @@ interface Choice {
   subscription: Subscription;
 }
 
-const NAME = `push.${asked.service}`;
+const STORAGE_KEY = `push.${urlOptions.service}`;
 
 /** Null until it is loaded, and if the server or the browser has no Web Push. */
 export const browserPush = signal<typeof import("./subscription.ts") | null>(null);
@@ -27,15 +27,15 @@ export class Push {
   readonly choice = signal<Choice | null>(null);
   readonly hasFailed = signal(false);
   private readonly store: Store;
-  private key = "";
+  private vapidKey = "";
   private conversation: Conversation | null = null;
 
   constructor(store: Store, service: ReadonlySignal<ServiceShown | null>) {
     this.store = store;
-    this.choice.value = store.get(NAME);
+    this.choice.value = store.get(STORAGE_KEY);
     effect(() => {
-      this.key = service.value?.vapid_key ?? "";
-      if (service.value && this.choice.peek()?.key !== this.key) this.choose(null);
+      this.vapidKey = service.value?.vapid_key ?? "";
+      if (service.value && this.choice.peek()?.key !== this.vapidKey) this.choose(null);
     });
   }
 
@@ -49,12 +49,12 @@ export class Push {
   /** Forgets the previous customer's conversation and choice. */
   reset(): void {
     this.conversation = null;
-    this.choice.value = this.store.get(NAME);
+    this.choice.value = this.store.get(STORAGE_KEY);
     this.hasFailed.value = false;
   }
 
   async toggle(): Promise<void> {
-    const [previous, browser, { key }] = [this.choice.value, browserPush.value, this];
+    const [previous, browser, { vapidKey: key }] = [this.choice.value, browserPush.value, this];
     this.hasFailed.value = false;
     if (previous) {
       this.choose(null);
@@ -71,8 +71,8 @@ export class Push {
 
   private choose(choice: Choice | null): void {
     this.choice.value = choice;
-    if (choice) this.store.set(NAME, choice);
-    else this.store.remove(NAME);
+    if (choice) this.store.set(STORAGE_KEY, choice);
+    else this.store.remove(STORAGE_KEY);
   }
 
   private send({ device, subscription }: Choice, isOn: boolean): void {

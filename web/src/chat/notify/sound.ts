@@ -18,13 +18,13 @@ export function ring(): void {
       [0, 660],
       [0.12, 880],
     ] as const)
-      note(audio, audio.currentTime + at, pitch);
+      playNote(audio, audio.currentTime + at, pitch);
   } catch {
     // There is no audio device, or the browser blocks sound.
   }
 }
 
-function note(context: AudioContext, at: number, pitch: number): void {
+function playNote(context: AudioContext, at: number, pitch: number): void {
   const tone = context.createOscillator();
   const loudness = context.createGain();
   tone.frequency.value = pitch;

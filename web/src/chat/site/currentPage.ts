@@ -1,7 +1,7 @@
 /** Reports the site's current page as the userdata `customer.page`, for a service with `track_page`. */
 
 import { type Conversation, type Store, uid } from "../../../client/src/index.ts";
-import { asked } from "../asked.ts";
+import { urlOptions } from "../asked.ts";
 import { client } from "../storage.ts";
 
 const INTERVAL_MS = 5000;
@@ -17,7 +17,7 @@ interface Report {
 
 export class PageReporter {
   private readonly store: Store;
-  private readonly key = `page.${asked.service}`;
+  private readonly key = `page.${urlOptions.service}`;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(store: Store) {

@@ -6,10 +6,10 @@
 
 import { signal } from "@preact/signals";
 import { Problem, type PushRegistration, subjectHash } from "../../../client/src/index.ts";
-import { app, asked, isFramed, isHosted } from "../asked.ts";
+import { appBridge, isFramed, isHosted, urlOptions } from "../asked.ts";
 
 /** The values that a site passes to `Holdfast.identify`. */
-export interface Known {
+export interface VisitorDetails {
   /** A signed identity. */
   token?: string;
   name?: string;
@@ -26,7 +26,7 @@ type FromSite =
   | { holdfast: "shown"; on: boolean }
   | { holdfast: "device"; kind: PushRegistration["kind"]; token: string }
   | { holdfast: "downloads"; on: boolean }
-  | { holdfast: "identify"; known: Known; at?: number }
+  | { holdfast: "identify"; known: VisitorDetails; at?: number }
   | { holdfast: "reset"; at: number }
   | { holdfast: "set"; data: Record<string, string>; at?: number };
 
@@ -40,9 +40,9 @@ export const appDevice = signal<PushRegistration | null>(null);
 /**
  * Whether the app saves files for this page. A web view cannot download a file from a `blob:` URL by itself.
  */
-export const appSaves = signal(false);
-export const known = signal<Known>({});
-export const data = signal<Record<string, string>>({});
+export const appSavesFiles = signal(false);
+export const visitor = signal<VisitorDetails>({});
+export const siteData = signal<Record<string, string>>({});
 /**
  * The origin and path of the site's current page. The site reports them only after it receives a `track`
  * message.
@@ -53,27 +53,27 @@ export const sitePage = signal("");
  * Sends a message to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `kept`, `track`,
  * `reset` or `customer`. An app also gets `identity_needed` and `download`.
  */
-export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
-  const message = { holdfast, service: asked.service, ...more };
+export function notifySite(holdfast: string, more: Record<string, unknown> = {}): void {
+  const message = { holdfast, service: urlOptions.service, ...more };
   if (isFramed) window.parent.postMessage(message, "*");
-  app?.postMessage(JSON.stringify(message));
+  appBridge?.postMessage(JSON.stringify(message));
 }
 
 /**
  * Calls `receive` for each message from the parent window. In an app's web view, the page is its own parent.
  * The messages then come from scripts that the app runs in the page.
  */
-export function onSite(receive: (message: FromSite) => void): void {
+export function onSiteMessage(receive: (message: FromSite) => void): void {
   window.addEventListener(
     "message",
     ({ source, data: message }) => isHosted && source === window.parent && message && receive(message),
   );
 }
 
-onSite((message) => {
+onSiteMessage((message) => {
   if (message.holdfast === "shown") isShown.value = message.on;
-  if (message.holdfast === "device" && app) appDevice.value = { kind: message.kind, token: message.token };
-  if (message.holdfast === "downloads" && app) appSaves.value = message.on;
+  if (message.holdfast === "device" && appBridge) appDevice.value = { kind: message.kind, token: message.token };
+  if (message.holdfast === "downloads" && appBridge) appSavesFiles.value = message.on;
   if (message.holdfast === "page") sitePage.value = String(message.page).slice(0, PAGE_LENGTH_MAX);
 });
 
@@ -83,22 +83,22 @@ onSite((message) => {
  */
 export async function renewIdentity(problem: unknown): Promise<boolean> {
   const code = problem instanceof Problem && problem.code;
-  if (!app || (code !== "identity_bad" && code !== "identity_required")) return false;
-  const before = known.peek().token;
+  if (!appBridge || (code !== "identity_bad" && code !== "identity_required")) return false;
+  const before = visitor.peek().token;
   return new Promise((resolve) => {
-    const stop = known.subscribe(({ token }) => {
+    const stop = visitor.subscribe(({ token }) => {
       if (token !== before) resolve(!!token && (!before || subjectHash(token) === subjectHash(before)));
     });
     setTimeout(() => {
       stop();
       resolve(false);
     }, RENEW_WITHIN_MS);
-    tellSite("identity_needed", { code });
+    notifySite("identity_needed", { code });
   });
 }
 
 /** Drops the entries that are null or undefined, and converts the other values to strings. */
-export const strings = (given: object): Record<string, string> =>
+export const toStringRecord = (given: object): Record<string, string> =>
   Object.fromEntries(
     Object.entries(given ?? {}).flatMap(([key, value]) => (value === null || value === undefined ? [] : [[key, String(value)]])),
   );

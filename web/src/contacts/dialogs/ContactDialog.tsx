@@ -33,7 +33,7 @@ export function ContactDialog({ summary, conversation, actions, onOpen, onClose 
   return (
     <Dialog label={contactName(summary)} class="form-dialog contact-dialog" onClose={onClose}>
       {isSupervisor.value ? (
-        <Whole id={summary.contact_id} actions={actions} onOpen={onOpen} />
+        <FullProfile id={summary.contact_id} actions={actions} onOpen={onOpen} />
       ) : (
         <Summary summary={summary} actions={actions} />
       )}
@@ -52,7 +52,7 @@ export function ContactDialog({ summary, conversation, actions, onOpen, onClose 
   );
 }
 
-function Whole({ id, actions, onOpen }: { id: string } & Pick<ContactDialogProps, "actions" | "onOpen">) {
+function FullProfile({ id, actions, onOpen }: { id: string } & Pick<ContactDialogProps, "actions" | "onOpen">) {
   return <ContactPanel contact={useContact(id)} actions={actions} onOpen={onOpen} />;
 }
 

@@ -12,7 +12,7 @@ import type { ContactModel } from "../model.ts";
 import { attributeChanges, repeatsIdentifier } from "../profile.ts";
 
 /** The other kinds come from a login system or a provider, and staff cannot change them. */
-const EDITABLE = ["email", "phone", "customer"] as const;
+const EDITABLE_KINDS = ["email", "phone", "customer"] as const;
 
 interface Row {
   key: string;
@@ -40,7 +40,7 @@ export function EditDialog({ contact, profile, onClose }: { contact: ContactMode
   // A reload after a conflict must not turn a colleague's changes into removals.
   const { current: before } = useRef(profile);
   const stored = before.identifiers
-    .filter(({ kind }) => EDITABLE.some((editable) => editable === kind))
+    .filter(({ kind }) => EDITABLE_KINDS.some((editable) => editable === kind))
     .map(({ kind, value }): Row => ({ key: kind, value, isStored: true }));
   const identifiers = useSignal(stored);
   const attributes = useSignal(attributeRows(before));
@@ -74,7 +74,7 @@ function Rows({ kind, rows, onChange }: { kind: "attribute" | "identifier"; rows
   const change = (at: number, part: Partial<Row>) =>
     onChange(rows.map((row, index) => (index === at ? { ...row, ...part } : row)));
   const add = () => {
-    onChange([...rows, { key: kind === "identifier" ? EDITABLE[0] : "", value: "" }]);
+    onChange([...rows, { key: kind === "identifier" ? EDITABLE_KINDS[0] : "", value: "" }]);
     setTimeout(() => group.current?.querySelector<HTMLElement>(".contact-row:last-of-type .field")?.focus());
   };
   return (
@@ -115,7 +115,7 @@ function Key({ kind, row, onChange }: { kind: "attribute" | "identifier"; row: R
   }
   return (
     <select {...shared} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-      {EDITABLE.map((name) => (
+      {EDITABLE_KINDS.map((name) => (
         <option key={name} value={name}>
           {labelOf(name)}
         </option>

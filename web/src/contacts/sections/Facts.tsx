@@ -2,9 +2,9 @@
 
 import type { ComponentChildren } from "preact";
 import type { ContactIdentifier } from "../../api/index.ts";
-import { Linked } from "../../conversation/index.ts";
+import { LinkedText } from "../../conversation/index.ts";
 import { languageName } from "../../i18n/index.ts";
-import { DEFERRED } from "../../staff/deferral.ts";
+import { DEFERRED_KEY } from "../../staff/deferral.ts";
 import { UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
 import { tContact } from "../i18n.ts";
 import { labelOf } from "../labels.ts";
@@ -25,12 +25,12 @@ export function Fact({ label, children }: { label: string; children: ComponentCh
 
 export function Attribute({ name, value }: { name: string; value: string }) {
   // The timeline and the composer show what these stand for.
-  if (name === DEFERRED || SHOWN_ELSEWHERE.test(name)) return null;
+  if (name === DEFERRED_KEY || SHOWN_ELSEWHERE.test(name)) return null;
   return (
     <div>
       <dt>{labelOf(name)}</dt>
       <dd class={name === "system.summary" ? "" : "cut"} dir="auto" title={value}>
-        {/(^|\.)language$/.test(name) ? languageName(value) : <Linked text={value} />}
+        {/(^|\.)language$/.test(name) ? languageName(value) : <LinkedText text={value} />}
       </dd>
     </div>
   );

@@ -3,19 +3,19 @@
 import { useSignal } from "@preact/signals";
 import type { ContactItem, HistoryEntry, RecordHead } from "../../api/index.ts";
 import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
-import { Linked } from "../../conversation/index.ts";
+import { LinkedText } from "../../conversation/index.ts";
 import { fullTime, isolate, shortDay } from "../../i18n/index.ts";
-import { agentName, resultName, serviceTitle } from "../../staff/choices.ts";
+import { agentName, dispositionTitle, serviceTitle } from "../../staff/choices.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Button, FileIcon, HeadsetIcon, type Icon, MailIcon } from "../../ui/index.tsx";
 import { tContact } from "../i18n.ts";
 import { labelOf } from "../labels.ts";
 import type { ContactModel } from "../model.ts";
-import { isOpen, timeline } from "../profile.ts";
+import { isOpen, orderHistory } from "../profile.ts";
 
 /** Entries shown before "Show more". */
-const SHOWN = 4;
+const COLLAPSED_ENTRIES = 4;
 
 interface HistoryProps {
   contact: ContactModel;
@@ -30,9 +30,9 @@ export function History({ contact, session, selected, onOpen }: HistoryProps) {
   const isExpanded = useSignal(false);
   const { busy, error, run } = useAction();
   const { entries = [], cursor = null } = contact.history.data.value ?? {};
-  const all = timeline(entries, session);
+  const all = orderHistory(entries, session);
   if (all.length === 0 && !cursor) return null;
-  const shown = isExpanded.value ? all : all.slice(0, SHOWN);
+  const shown = isExpanded.value ? all : all.slice(0, COLLAPSED_ENTRIES);
   const showMore = () => {
     if (shown.length === all.length) void run(() => contact.loadOlder());
     isExpanded.value = true;
@@ -67,7 +67,7 @@ function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
   const { session, service, disposition, last_agent: agent, channel, subject } = record;
   const text = [
     subject ? isolate(subject) : serviceTitle(service),
-    disposition && resultName(disposition),
+    disposition && dispositionTitle(disposition),
     agent && agentName(agent),
   ]
     .filter(Boolean)
@@ -79,7 +79,7 @@ function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
         {isOpen(entry) && <b>{tContact("history.open")} </b>}
         {!subject && <ChannelBadge channel={channel} bare />} {text}
       </span>
-      <When at={entry.at} />
+      <ShortDate at={entry.at} />
     </button>
   );
 }
@@ -99,18 +99,18 @@ function Item({ at, item: { kind, title, text, url } }: { at: string; item: Cont
         <span class="cut" dir="auto">
           {title}
         </span>
-        <When at={at} />
+        <ShortDate at={at} />
       </button>
       {isExpanded.value && (
         <p class="contact-item" dir="auto">
-          <Linked text={[`${labelOf(kind)}: ${title}`, text, url].filter(Boolean).join("\n")} />
+          <LinkedText text={[`${labelOf(kind)}: ${title}`, text, url].filter(Boolean).join("\n")} />
         </p>
       )}
     </>
   );
 }
 
-const When = ({ at }: { at: string }) => (
+const ShortDate = ({ at }: { at: string }) => (
   <time dateTime={at} title={fullTime(at)}>
     {shortDay(at)}
   </time>

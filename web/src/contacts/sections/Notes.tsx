@@ -16,7 +16,7 @@ import { tContact } from "../i18n.ts";
 import type { ContactModel } from "../model.ts";
 
 /** Notes shown before "Show more". */
-const SHOWN = 2;
+const COLLAPSED_NOTES = 2;
 const tabStore = new Store("sessionStorage", browserStore.prefix);
 
 interface NotesProps {
@@ -35,7 +35,7 @@ export function Notes({ contact, session, readOnly }: NotesProps) {
   const { busy, error, run } = useAction();
   const notes = contact.notes.data.value?.notes;
   if (!notes || (readOnly && notes.length === 0)) return null;
-  const shown = isExpanded.value ? notes : notes.slice(0, SHOWN);
+  const shown = isExpanded.value ? notes : notes.slice(0, COLLAPSED_NOTES);
   const close = () => {
     unsaved.value = "";
     isWriting.value = false;

@@ -1,6 +1,6 @@
 /** A row of cards, each with a picture and actions. */
 
-import { Linked } from "../text/Text.tsx";
+import { LinkedText } from "../text/Text.tsx";
 import { Choice, keepFocus } from "./Choices.tsx";
 import { PageLink, Picture } from "./Links.tsx";
 import type { PartProps } from "./RichContent.tsx";
@@ -14,7 +14,7 @@ export function Cards({ content, given, pick, pictures }: PartProps) {
           <b dir="auto">{title}</b>
           {text && (
             <span class="soft" dir="auto">
-              <Linked text={text} />
+              <LinkedText text={text} />
             </span>
           )}
           {actions.map(({ id = "", title = "", url }) =>

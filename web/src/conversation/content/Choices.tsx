@@ -4,12 +4,12 @@ import type { TargetedSubmitEvent } from "preact";
 import type { ContentItem } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
 import { Button, CheckIcon, RightIcon } from "../../ui/index.tsx";
-import { grouped } from "./answers.ts";
+import { groupByHeading } from "./answers.ts";
 import type { PartProps } from "./RichContent.tsx";
 
 export function Choices({ content, given, pick }: PartProps) {
   const { type, items, multiple, button } = content;
-  const groups = grouped(items, ({ section = "" }) => section);
+  const groups = groupByHeading(items, ({ section = "" }) => section);
   const parts = (show: (item: ContentItem) => preact.JSX.Element) =>
     groups.map(([name, own]) => (
       <div key={name} class={`picks ${type}`} {...(name ? { role: "group", "aria-label": name } : {})}>

@@ -84,11 +84,11 @@ const KINDS: [string, Content][] = [
   ],
 ];
 
-const PEOPLE: Loose[] = [
+const JOIN_EVENTS: Loose[] = [
   { type: "joined", party: { party: 1, role: "customer", nick: "Leyla" } },
   { type: "joined", party: { party: 2, role: "agent", nick: "Ann", agent: "ann" } },
 ];
-const asked = KINDS.map(([text, content]): Loose => ({ type: "message", by: 2, text, content }));
+const questions = KINDS.map(([text, content]): Loose => ({ type: "message", by: 2, text, content }));
 const answered: Loose[] = [
   { type: "message", by: 1, text: "A new part", answer: { to: 4, picked: ["part"] } },
   { type: "message", by: 1, text: "Today", answer: { to: 5, picked: ["today"] } },
@@ -100,13 +100,13 @@ const store = new Store("sessionStorage", "stories.");
 /** Models are created once: creating one during rendering would rerender forever. */
 const modelOf = (reader: "customer" | "agent", events: Loose[]) => ({
   reader,
-  model: sampleModel(reader, [...PEOPLE, ...events]),
+  model: sampleModel(reader, [...JOIN_EVENTS, ...events]),
 });
-const open = modelOf("customer", asked);
-const staff = modelOf("agent", [...asked, ...answered]);
-const after = modelOf("customer", [...asked, ...answered]);
+const open = modelOf("customer", questions);
+const staff = modelOf("agent", [...questions, ...answered]);
+const after = modelOf("customer", [...questions, ...answered]);
 
-const Sheet = ({ model, reader }: ReturnType<typeof modelOf>) => (
+const StoryPane = ({ model, reader }: ReturnType<typeof modelOf>) => (
   <div class={reader === "customer" ? "sheet chat" : "sheet"}>
     <Timeline model={model} {...(reader === "customer" ? { customer: (text, answer) => model.send(text, { answer }) } : {})}>
       <Pending model={model} onEdit={() => {}} />
@@ -115,6 +115,6 @@ const Sheet = ({ model, reader }: ReturnType<typeof modelOf>) => (
   </div>
 );
 
-export const Customer = () => <Sheet {...open} />;
-export const Agent = () => <Sheet {...staff} />;
-export const CustomerAfterAnswering = () => <Sheet {...after} />;
+export const Customer = () => <StoryPane {...open} />;
+export const Agent = () => <StoryPane {...staff} />;
+export const CustomerAfterAnswering = () => <StoryPane {...after} />;

@@ -6,7 +6,7 @@ import { Button, Field } from "../../ui/index.tsx";
 import { keepFocus } from "./Choices.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
-const TYPES: Record<string, "email" | "tel" | "date"> = { email: "email", phone: "tel", date: "date" };
+const INPUT_TYPES: Record<string, "email" | "tel" | "date"> = { email: "email", phone: "tel", date: "date" };
 const AUTOCOMPLETE: Record<string, string> = { email: "email", phone: "tel" };
 
 export function Fields({ content, given, pick }: PartProps) {
@@ -38,7 +38,7 @@ export function Fields({ content, given, pick }: PartProps) {
           label={title}
           hint={text ?? (required ? undefined : t("form.optional"))}
           required={required}
-          type={TYPES[input] ?? "text"}
+          type={INPUT_TYPES[input] ?? "text"}
           inputMode={input === "number" ? "decimal" : undefined}
           autocomplete={AUTOCOMPLETE[input] ?? "on"}
           choices={input === "choice" ? choices?.map((value) => ({ value, label: value })) : undefined}

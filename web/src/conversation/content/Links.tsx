@@ -2,7 +2,7 @@
 
 import { FileIcon, GlobeIcon, RightIcon } from "../../ui/index.tsx";
 import { safeHref } from "../text/links.ts";
-import { Linked } from "../text/Text.tsx";
+import { LinkedText } from "../text/Text.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
 export function Links({ content, pictures }: PartProps) {
@@ -14,7 +14,7 @@ export function Links({ content, pictures }: PartProps) {
           {url ? <PageLink url={url} title={title || host(url)} /> : <FileLabel title={title} file={file} />}
           {text && (
             <span class="soft" dir="auto">
-              <Linked text={text} />
+              <LinkedText text={text} />
             </span>
           )}
         </div>

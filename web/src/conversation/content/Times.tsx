@@ -2,17 +2,17 @@
 
 import type { ContentItem } from "../../api/index.ts";
 import { day, fullTime, time } from "../../i18n/index.ts";
-import { grouped } from "./answers.ts";
+import { groupByHeading } from "./answers.ts";
 import { Choice, keepFocus } from "./Choices.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
-const span = ({ at = "", minutes }: ContentItem): string =>
+const timeRange = ({ at = "", minutes }: ContentItem): string =>
   minutes ? `${time(at)} – ${time(Date.parse(at) + minutes * 60_000)}` : time(at);
 
 export function Times({ content, given, pick }: PartProps) {
   return (
     <div class="rich">
-      {grouped(content.items, ({ at = "" }) => day(at)).map(([name, own]) => (
+      {groupByHeading(content.items, ({ at = "" }) => day(at)).map(([name, own]) => (
         <div key={name} class="picks times" role="group" aria-label={name}>
           <b class="section">{name}</b>
           {own.map((item) =>
@@ -24,10 +24,10 @@ export function Times({ content, given, pick }: PartProps) {
                 title={fullTime(item.at ?? "")}
                 onClick={keepFocus(() => pick({ picked: [item.id ?? ""] }))}
               >
-                {span(item)}
+                {timeRange(item)}
               </button>
             ) : (
-              <Choice key={item.id} item={{ title: span(item) }} isPicked={!!given?.picked?.includes(item.id ?? "")} />
+              <Choice key={item.id} item={{ title: timeRange(item) }} isPicked={!!given?.picked?.includes(item.id ?? "")} />
             ),
           )}
         </div>

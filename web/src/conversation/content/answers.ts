@@ -18,7 +18,7 @@ export function answerText(content: Content, { picked = [], values = {} }: Omit<
   ].join("\n");
 }
 
-export const numbered = (titles: readonly string[]): string => titles.map((title, at) => `${at + 1} ${title}`).join("\n");
+export const numberedList = (titles: readonly string[]): string => titles.map((title, at) => `${at + 1} ${title}`).join("\n");
 
 /**
  * The text above the items. Trailing lines that repeat an item's title, numbered or not, are meant for
@@ -28,15 +28,15 @@ export function introText(text: string, { items }: Content): string {
   const titles = new Set(items.map(({ title }) => title?.trim().toLowerCase()).filter(Boolean));
   const lines = text.split("\n");
   const namesItem = (line: string) => {
-    const plain = line.trim().toLowerCase();
-    return !plain || titles.has(plain) || titles.has(plain.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
+    const normalized = line.trim().toLowerCase();
+    return !normalized || titles.has(normalized) || titles.has(normalized.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
   };
   const last = lines.findLastIndex((line) => !namesItem(line));
   return last < 0 ? text : lines.slice(0, last + 1).join("\n");
 }
 
 /** Groups consecutive items by heading: the section of a list, or the day of a time slot. */
-export function grouped(items: readonly ContentItem[], heading: (item: ContentItem) => string): [string, ContentItem[]][] {
+export function groupByHeading(items: readonly ContentItem[], heading: (item: ContentItem) => string): [string, ContentItem[]][] {
   const groups: [string, ContentItem[]][] = [];
   for (const item of items) {
     const name = heading(item);

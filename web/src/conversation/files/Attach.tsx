@@ -8,11 +8,11 @@ import type { ConversationView } from "../model.ts";
 interface AttachProps {
   /** Without a conversation, the server checks the files when they are sent. */
   model?: ConversationView | undefined;
-  low?: boolean;
+  small?: boolean;
   onFiles: (files: File[], isPasted?: boolean) => void;
 }
 
-export function Attach({ model, low = false, onFiles }: AttachProps) {
+export function Attach({ model, small = false, onFiles }: AttachProps) {
   const files = model?.files;
   const input = useRef<HTMLInputElement>(null);
   const isAllowed = !model || !!files?.limits.value?.allowed;
@@ -21,7 +21,7 @@ export function Attach({ model, low = false, onFiles }: AttachProps) {
   useEffect(() => void files?.loadLimits(), [files]);
   useEffect(() => {
     const target = input.current?.closest<HTMLElement>("section, dialog");
-    return target ? receive(target, add) : undefined;
+    return target ? listenForFiles(target, add) : undefined;
   }, [files, isAllowed]);
   if (!isAllowed) return null;
   return (
@@ -38,7 +38,14 @@ export function Attach({ model, low = false, onFiles }: AttachProps) {
           currentTarget.value = "";
         }}
       />
-      <Button bare small={low} class="attach" iconLabel={t("file.send")} icon={ClipIcon} onClick={() => input.current?.click()} />
+      <Button
+        bare
+        small={small}
+        class="attach"
+        iconLabel={t("file.send")}
+        icon={ClipIcon}
+        onClick={() => input.current?.click()}
+      />
     </>
   );
 }
@@ -46,7 +53,7 @@ export function Attach({ model, low = false, onFiles }: AttachProps) {
 const filesOf = (data: { files: FileList | null } | null): File[] => [...(data?.files ?? [])];
 
 /** Handles pasted and dropped files, and leaves text to the browser. */
-function receive(target: HTMLElement, onFiles: { current: AttachProps["onFiles"] }): () => void {
+function listenForFiles(target: HTMLElement, onFiles: { current: AttachProps["onFiles"] }): () => void {
   const abort = new AbortController();
   const listen = <Kind extends keyof HTMLElementEventMap>(kind: Kind, listener: (event: HTMLElementEventMap[Kind]) => void) =>
     target.addEventListener(kind, listener, { signal: abort.signal });

@@ -6,7 +6,7 @@ import type { ConversationView } from "../model.ts";
 import type { Upload } from "./files.ts";
 
 /** Statuses for which a retry is pointless. */
-const PERMANENT = [410, 413, 415, 422];
+const PERMANENT_ERROR_STATUSES = [410, 413, 415, 422];
 
 interface UploadsProps {
   model: ConversationView;
@@ -19,15 +19,15 @@ export function Uploads({ model, explain }: UploadsProps) {
   if (!files?.uploads.value.length) return null;
   return (
     <div class="pending files" role="group" aria-label={t("file.pending")}>
-      {files.uploads.value.map((one) => (
-        <UploadRow key={one.id} upload={one} model={model} explain={explain} />
+      {files.uploads.value.map((upload) => (
+        <UploadRow key={upload.id} upload={upload} model={model} explain={explain} />
       ))}
     </div>
   );
 }
 
 function UploadRow({
-  upload: { id, file, sent, audience, error },
+  upload: { id, file, sentBytes: sent, audience, error },
   model,
   explain = errorText,
 }: UploadsProps & { upload: Upload }) {
@@ -48,7 +48,9 @@ function UploadRow({
       {error ? (
         <div class="why" role="alert">
           <p>{explain(error)}</p>
-          {!PERMANENT.includes(error.status ?? 0) && <Button onClick={() => model.files?.retry(id)}>{t("file.again")}</Button>}
+          {!PERMANENT_ERROR_STATUSES.includes(error.status ?? 0) && (
+            <Button onClick={() => model.files?.retry(id)}>{t("file.again")}</Button>
+          )}
           <Button bare onClick={drop}>
             {t("talk.throwAway")}
           </Button>

@@ -6,7 +6,7 @@ import type { Call, FileLimits, Link, ProblemDetails } from "../../api/index.ts"
 import { base } from "../../transport/base.ts";
 
 /** Staff only: the server rejects the file if a colleague has replied since `after`. */
-export type Guard = { after: number } | undefined;
+export type ReplyGuard = { after: number } | undefined;
 
 export interface Upload {
   id: string;
@@ -14,11 +14,10 @@ export interface Upload {
   audience: string;
   /** The standard response that the file belongs to. The server already has its bytes. */
   response?: string;
-  guard?: Guard;
+  guard?: ReplyGuard;
   /** Its file in the browser's storage. */
   kept?: string;
-  /** Bytes uploaded. */
-  sent: number;
+  sentBytes: number;
   error?: ProblemDetails;
 }
 
@@ -60,16 +59,16 @@ export class Files {
   }
 
   add(files: Iterable<File>): void {
-    this.enqueue([...files].map((file) => ({ id: uid(), file, audience: "all", sent: 0 })));
+    this.enqueue([...files].map((file) => ({ id: uid(), file, audience: "all", sentBytes: 0 })));
   }
 
   enqueue(uploads: Upload[]): void {
-    this.uploads.value = [...this.uploads.value, ...uploads.map((upload) => ({ ...this.check(upload.file), ...upload }))];
+    this.uploads.value = [...this.uploads.value, ...uploads.map((upload) => ({ ...this.checkSize(upload.file), ...upload }))];
     void this.run();
   }
 
   /** Rejects a file locally, so that the user need not wait for the upload to fail. */
-  check({ size }: { size: number }): { error?: ProblemDetails } {
+  checkSize({ size }: { size: number }): { error?: ProblemDetails } {
     const limit = this.limits.value?.largest ?? Number.POSITIVE_INFINITY;
     return size > limit ? { error: { code: "file_too_large", status: 413, limit } } : {};
   }
@@ -82,7 +81,7 @@ export class Files {
 
   retry(id: string): void {
     // The server rejected the old id, so this is a new upload. The user has seen any colleague's reply by now.
-    this.update(id, ({ error: _, guard: __, ...one }) => ({ ...one, id: uid(), sent: 0 }));
+    this.update(id, ({ error: _, guard: __, ...upload }) => ({ ...upload, id: uid(), sentBytes: 0 }));
     void this.run();
   }
 
@@ -117,7 +116,7 @@ export class Files {
     if (this.current || !next) return;
     const [{ id, file }, request] = [next, new AbortController()];
     let retries = 0;
-    const onProgress = (sent: number) => this.update(id, (upload) => ({ ...upload, sent }));
+    const onProgress = (sent: number) => this.update(id, (upload) => ({ ...upload, sentBytes: sent }));
     // Offline, it retries indefinitely. If the server keeps failing, the user decides.
     const onRetry = (problem: Problem) => {
       if (retries++ >= MAX_RETRIES && problem.status) throw problem;

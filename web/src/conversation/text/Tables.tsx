@@ -1,6 +1,6 @@
 /** An email's text, in which consecutive lines with tabs are a table. */
 
-import { Linked } from "./Text.tsx";
+import { LinkedText } from "./Text.tsx";
 
 const TABLE = /((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m;
 
@@ -10,7 +10,7 @@ export function TextWithTables({ text }: { text: string }) {
     <tr>
       {line.match(/[^\t]*\t|[^\t]+/g)?.map((cell, at) => (
         <td key={at}>
-          <Linked text={cell} />
+          <LinkedText text={cell} />
         </td>
       ))}
     </tr>
@@ -23,7 +23,7 @@ export function TextWithTables({ text }: { text: string }) {
             <tbody>{piece.match(/[^\n]*\n|[^\n]+/g)?.map(row)}</tbody>
           </table>
         ) : (
-          <Linked key={at} text={piece} />
+          <LinkedText key={at} text={piece} />
         ),
       )}
     </div>

@@ -44,7 +44,7 @@ function Link({ href, dir, children }: { href: string; dir?: "ltr"; children: Co
 }
 
 /** Plain text with its addresses as links. */
-export function Linked({ text }: { text: string }) {
+export function LinkedText({ text }: { text: string }) {
   const spans = useMemo(() => linkify(text), [text]);
   return (
     <>
@@ -61,8 +61,8 @@ export function Linked({ text }: { text: string }) {
   );
 }
 
-function show(node: Node, inLink = false): ComponentChildren {
-  if (typeof node === "string") return inLink ? node : <Linked text={node} />;
+function renderNode(node: Node, inLink = false): ComponentChildren {
+  if (typeof node === "string") return inLink ? node : <LinkedText text={node} />;
   const { tag, children, value } = node;
   const href = tag === "a" && !inLink ? safeHref(node.href ?? "") : null;
   if (tag === "hr") return <hr />;
@@ -74,7 +74,7 @@ function show(node: Node, inLink = false): ComponentChildren {
     );
     return [flatten(node), " (", target, ")"];
   }
-  const inner = children.map((child) => show(child, inLink || href !== null));
+  const inner = children.map((child) => renderNode(child, inLink || href !== null));
   if (href) return <Link href={href}>{inner}</Link>;
   // A picture that was pasted into an email is one of its files.
   if (/^file:\d+$/.test(node.href ?? "")) return ["[", inner, "]"];
@@ -85,7 +85,7 @@ function show(node: Node, inLink = false): ComponentChildren {
 
 export function Text({ text, markdown }: { text: string; markdown: boolean }) {
   const parse = markdown ? parser.value?.parse : undefined;
-  const content = useMemo(() => parse?.(text)?.map((node) => show(node)) ?? <Linked text={text} />, [text, parse]);
+  const content = useMemo(() => parse?.(text)?.map((node) => renderNode(node)) ?? <LinkedText text={text} />, [text, parse]);
   return (
     <div class="text" dir="auto">
       {content}

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { forwarded, splitForward } from "./forward.ts";
+import { parseForwarded, splitForward } from "./forward.ts";
 
 const QUOTED = "2027-01-02 [Your bank](https://bank.example)\n> __init__\n>\n> # one\n\n📎 _a_.txt";
 
@@ -9,7 +9,7 @@ test.each(["", "**Please** check", "She wrote:\n> soon\n\n**Please** check"])("s
 });
 
 test("only a message from our side is Markdown", () => {
-  expect(forwarded(`${QUOTED}\n\n↩ 2027-01-03 Ann\n> **Sorry**`).map(Object.values)).toEqual([
+  expect(parseForwarded(`${QUOTED}\n\n↩ 2027-01-03 Ann\n> **Sorry**`).map(Object.values)).toEqual([
     ["2027-01-02 [Your bank](https://bank.example)", "__init__\n\n# one", false],
     ["📎 _a_.txt", "", false],
     ["2027-01-03 Ann", "**Sorry**", true],

@@ -10,14 +10,14 @@ export function splitForward(text: string): [remark: string, quoted: string] {
 }
 
 /** Marks the heading of a message from our side, which is Markdown. */
-const OURS = "↩ ";
+const OUTBOUND_MARK = "↩ ";
 
 /** The heading and the text of each forwarded message. A file has only a heading. */
-export function forwarded(quoted: string): { heading: string; text: string; markdown: boolean }[] {
+export function parseForwarded(quoted: string): { heading: string; text: string; markdown: boolean }[] {
   return (quoted ? quoted.split("\n\n") : []).map((paragraph) => {
     const [heading = "", ...lines] = paragraph.split("\n");
-    const markdown = heading.startsWith(OURS);
+    const markdown = heading.startsWith(OUTBOUND_MARK);
     const text = lines.map((line) => line.replace(/^> ?/, "")).join("\n");
-    return { heading: heading.slice(markdown ? OURS.length : 0), text, markdown };
+    return { heading: heading.slice(markdown ? OUTBOUND_MARK.length : 0), text, markdown };
   });
 }

@@ -4,24 +4,24 @@ export type Span = string | { text: string; href: string };
 
 // No lookbehind: Safari supports it only from 16.4. An address ends at whitespace, at invisible direction
 // marks, and at any non-ASCII character that is not a letter or digit (。、）،“ and emoji).
-const WEB = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`;
+const WEB_ADDRESS = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`;
 const LATIN = String.raw`\p{sc=Latin}\d`;
 const LABEL = `[${LATIN}-]{1,63}`;
 const EMAIL = String.raw`[${LATIN}][${LATIN}._%+'-]{0,63}@(?:${LABEL}\.){1,8}\p{sc=Latin}{2,24}`;
-const ADDRESS = new RegExp(`(${WEB})|${EMAIL}`, "giu");
+const ADDRESS = new RegExp(`(${WEB_ADDRESS})|${EMAIL}`, "giu");
 
 /** Scripts that attach the next word of the sentence without a space. */
-const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
+const UNSPACED_SCRIPTS = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
 /** The last character of an address that runs into such text. `/wiki/東京` stays whole. */
-const RUNS_ON = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${UNSPACED}`, "iu");
+const RUNS_ON = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${UNSPACED_SCRIPTS}`, "iu");
 
 /** Bounds the work for one message. Further addresses stay text. */
 const MAX_ADDRESSES = 200;
 
-const OPENING: Record<string, string> = { ")": "(", "]": "[", "}": "{" };
+const OPENING_BRACKETS: Record<string, string> = { ")": "(", "]": "[", "}": "{" };
 
 /** Cuts off what belongs to the sentence: unmatched closing brackets and trailing punctuation. */
-function trimmed(candidate: string): string {
+function trimAddress(candidate: string): string {
   const runsOn = RUNS_ON.exec(candidate);
   let end = runsOn ? runsOn.index + runsOn[0].replace(/[^!-~]+$/, "").length : candidate.length;
   // A second address after a comma or semicolon. One after `=` or `/` is a part of the first.
@@ -31,7 +31,7 @@ function trimmed(candidate: string): string {
   for (let at = 0; at < end; at += 1) {
     const character = candidate.charAt(at);
     if ("([{".includes(character)) open.push({ bracket: character, at });
-    else if (OPENING[character] && open.pop()?.bracket !== OPENING[character]) end = at;
+    else if (OPENING_BRACKETS[character] && open.pop()?.bracket !== OPENING_BRACKETS[character]) end = at;
   }
   end = Math.min(end, open[0]?.at ?? end);
   while (end > 0 && ".,:;!?'*".includes(candidate.charAt(end - 1))) end -= 1;
@@ -78,19 +78,19 @@ export function misleads(label: string, href: string): boolean {
 /** Splits text into plain parts and links. Joined, the parts are exactly the input. */
 export function linkify(text: string): Span[] {
   const spans: Span[] = [];
-  let done = 0;
+  let consumed = 0;
   ADDRESS.lastIndex = 0;
   for (let count = 0; count < MAX_ADDRESSES; count += 1) {
     const match = ADDRESS.exec(text);
     if (!match) break;
-    const shown = match[1] ? trimmed(match[1]) : match[0];
+    const shown = match[1] ? trimAddress(match[1]) : match[0];
     // "awww.nice" and "www.nice" are not addresses.
     const isWord = /^www/i.test(match[1] ?? "") && (/\w/.test(text.charAt(match.index - 1)) || !/\..+\../.test(shown));
     const href = isWord ? null : safeHref(match[1] ? shown : `mailto:${shown.replaceAll("%", "%25")}`);
     if (!href) continue;
-    spans.push(text.slice(done, match.index), { text: shown, href });
-    done = match.index + shown.length;
-    ADDRESS.lastIndex = done;
+    spans.push(text.slice(consumed, match.index), { text: shown, href });
+    consumed = match.index + shown.length;
+    ADDRESS.lastIndex = consumed;
   }
-  return [...spans, text.slice(done)].filter(Boolean);
+  return [...spans, text.slice(consumed)].filter(Boolean);
 }

@@ -9,9 +9,9 @@ const BACKSLASH = "\ua6a0";
 const UNDERSCORE = "\ua6a1";
 
 /** Runs of stars joined by the separators that masking keeps: `**** ****`, `(***) ***-****`, `***@**.**`. */
-const CHAIN = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu;
+const STAR_CHAIN = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu;
 /** No emphasis marker is this long. */
-const MASK_RUN = 4;
+const MASK_RUN_MIN = 4;
 /** Text that an opening marker cannot precede, and text that a closing marker cannot follow. */
 const ENDS_WORD = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/;
 const STARTS_WORD = /(?:^|\s)["'“«([+]?$/;
@@ -24,7 +24,7 @@ const hide = (text: string): string => text.replaceAll("*", STAR);
 function hideMask(chain: string, before: string, after: string): string {
   if (chain === "*" && !before.trim()) return chain;
   if (BOLD_IBAN.test(chain)) return `**${hide(chain.slice(2, -2))}**`;
-  const isLong = chain.includes("*".repeat(MASK_RUN));
+  const isLong = chain.includes("*".repeat(MASK_RUN_MIN));
   const isOpen = (before.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 === 1;
   // A short run at either end may belong to the neighboring text: `**Card:** **** 1111`, `**** ** **Note**`.
   const closes = !STARTS_WORD.test(before.slice(-2)) && (!isLong || isOpen);
@@ -35,13 +35,13 @@ function hideMask(chain: string, before: string, after: string): string {
   if (!isLong && (head || tail) && (mask.match(/\*+/g)?.length ?? 0) < 2) return chain;
   // A card in bold or italics: the marker after its last digits has its partner in the first run.
   const marker = (!isOpen && !head && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(after)?.[1]) || "";
-  const opener = mask.startsWith(marker + "*".repeat(MASK_RUN)) ? marker : "";
+  const opener = mask.startsWith(marker + "*".repeat(MASK_RUN_MIN)) ? marker : "";
   return head + opener + hide(mask.slice(opener.length)) + tail;
 }
 
 function hideMasks(line: string): string {
   let result = "";
-  for (const { 0: chain, index } of line.matchAll(CHAIN)) {
+  for (const { 0: chain, index } of line.matchAll(STAR_CHAIN)) {
     result += line.slice(result.length, index);
     // `\*` is already literal.
     result += result.endsWith("\\") ? chain : hideMask(chain, result, line.slice(index + chain.length));

@@ -29,7 +29,7 @@ const BARE_URL = new RegExp(`^(?:https?://|www\\.)[!#-;=?-_a-~${STAR}]+`, "i");
 /** "# 4711" is a number. */
 const NUMBER_SIGN = /^\s*# +\d+(?:\s|$)/;
 /** Before other characters, a backslash is more likely part of a Windows path. */
-const ESCAPED = "*_`[]()#+-.!";
+const ESCAPABLE = "*_`[]()#+-.!";
 
 const none = () => undefined;
 
@@ -111,7 +111,7 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
     case "text":
       return token.tokens ? convert(token.tokens, depth) : [token.raw];
     case "escape":
-      return [ESCAPED.includes(token.text) ? token.text : token.raw];
+      return [ESCAPABLE.includes(token.text) ? token.text : token.raw];
     case "br":
       return ["\n"];
     default:
@@ -119,12 +119,12 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
   }
 }
 
-const SIGNED = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${STAR}])`, "u");
+const SIGNED_NUMBER = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${STAR}])`, "u");
 
 function list({ ordered, items, raw }: Tokens.List, depth: number): Node {
   // "42." is an answer, "+ 49 30 1234" is a phone number, and "- 5 EUR" is an amount.
   const isSigned = (item: Tokens.ListItem) =>
-    SIGNED.test(item.raw) && (items.length === 1 || item.raw.trimStart().startsWith("+"));
+    SIGNED_NUMBER.test(item.raw) && (items.length === 1 || item.raw.trimStart().startsWith("+"));
   if ((items.length === 1 && !items[0]?.text) || items.every(isSigned)) return { tag: "p", children: [raw] };
   const children = items.map(
     (item): Element => ({
@@ -142,9 +142,9 @@ function list({ ordered, items, raw }: Tokens.List, depth: number): Node {
 const isPlain = (node: Node): boolean =>
   typeof node === "string" || (node.tag === "p" && node.children.every((child) => typeof child === "string"));
 
-function restored(node: Node): Node {
+function restoreNode(node: Node): Node {
   if (typeof node === "string") return restore(node);
-  return { ...node, children: node.children.map(restored), ...(node.href ? { href: restore(node.href) } : {}) };
+  return { ...node, children: node.children.map(restoreNode), ...(node.href ? { href: restore(node.href) } : {}) };
 }
 
 /** The blocks of a message, or null if it has no formatting and is to be shown exactly as typed. */
@@ -154,7 +154,7 @@ export function parse(text: string): Node[] | null {
   if (source === null || /^[\s-]*$/.test(text)) return null;
   try {
     const nodes = convert(lex(source), 0);
-    return nodes.every(isPlain) && !/\\[*_`[\]]/.test(source) ? null : nodes.map(restored);
+    return nodes.every(isPlain) && !/\\[*_`[\]]/.test(source) ? null : nodes.map(restoreNode);
   } catch {
     // Nested too deeply.
     return null;
@@ -204,7 +204,7 @@ function replacementOf(token: MarkedToken, markup: Markup, isBold: boolean): str
       return (token.text && token.text !== url ? `${inner(token)} (${url})` : url) + titleOf(token).join("");
     }
     case "escape":
-      return ESCAPED.includes(token.text) ? token.text : null;
+      return ESCAPABLE.includes(token.text) ? token.text : null;
     default:
       return null;
   }

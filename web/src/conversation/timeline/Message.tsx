@@ -7,7 +7,7 @@ import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
 import { arrivedAt, newText } from "../events.ts";
 import type { ConversationView } from "../model.ts";
-import { forwarded, splitForward } from "../text/forward.ts";
+import { parseForwarded, splitForward } from "../text/forward.ts";
 import { TextWithTables } from "../text/Tables.tsx";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
@@ -47,7 +47,7 @@ function Body({
   return (
     <>
       {isEmail && !markdown ? <TextWithTables text={text} /> : <Text text={own} markdown={markdown} />}
-      {forwarded(quoted).map(({ heading, ...quote }, at) => (
+      {parseForwarded(quoted).map(({ heading, ...quote }, at) => (
         <div key={at} class="forwarded">
           <Text text={heading} markdown={false} />
           {quote.text && <Text {...quote} />}

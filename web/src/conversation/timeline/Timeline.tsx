@@ -15,7 +15,7 @@ import { loadMarkdown } from "../text/Text.tsx";
 import { Day } from "./Day.tsx";
 import { type DescribeEvent, describeForCustomer as tellCustomer } from "./describe.ts";
 import { Message, SharedLink } from "./Message.tsx";
-import { type Row, rows } from "./rows.ts";
+import { buildRows, type Row } from "./rows.ts";
 
 import "../conversation.css";
 
@@ -33,7 +33,7 @@ interface TimelineProps {
   /** Combines rows. */
   fold?: (rows: Row[]) => Row[];
   /** How far it may scroll when it follows the end. */
-  limit?: (scroller: HTMLElement) => number | undefined;
+  maxScrollTop?: (scroller: HTMLElement) => number | undefined;
   /** Describes events other than messages. Defaults to the customer's texts. */
   describe?: DescribeEvent;
   /** Labels internal messages: `whisperLabel` on staff pages. */
@@ -47,7 +47,7 @@ interface TimelineProps {
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
   /** Further rows to render, for a page that scrolls to earlier events. It then does not follow the end. */
-  pinned?: number;
+  extraRows?: number;
   /** The id of the log element. */
   id?: string;
   /** Rendered above the first event. */
@@ -61,14 +61,14 @@ export function Timeline({
   events = model.events,
   Row = TimelineRow,
   fold = (all) => all,
-  limit,
+  maxScrollTop: limit,
   describe = tellCustomer,
   whisper,
   author,
   original,
   customer,
   unread,
-  pinned = 0,
+  extraRows = 0,
   id,
   before,
   children,
@@ -82,7 +82,7 @@ export function Timeline({
     () =>
       computed(() => {
         model.parties.value;
-        return fold(rows(events.value, { model, describe: (event) => describe(event, model), unread }));
+        return fold(buildRows(events.value, { model, describe: (event) => describe(event, model), unread }));
       }),
     [model, events, describe, unread],
   );
@@ -90,20 +90,20 @@ export function Timeline({
     () => computed(() => model.outbox.value.findLast(({ frame }) => frame.op === "send")?.n),
     [model],
   ).value;
-  const list = all.value.slice(-shown.value - pinned);
+  const list = all.value.slice(-shown.value - extraRows);
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
     const { current } = scroller;
-    if (current && atEnd.current && !pinned)
+    if (current && atEnd.current && !extraRows)
       current.scrollTop = Math.max(current.scrollTop, limit?.(current) ?? current.scrollHeight);
   };
-  const earlier = () => {
+  const showEarlier = () => {
     const { current } = scroller;
     if (!current || !hasMore) return;
     fromEnd.current = current.scrollHeight - current.scrollTop;
     shown.value += PAGE_ROWS;
   };
-  const scrolled = () => {
+  const onScroll = () => {
     const { current } = scroller;
     if (!current) return;
     // Only scrolling up leaves the end: a picture that loads adds height although the user has not moved.
@@ -111,7 +111,7 @@ export function Timeline({
     top.current = current.scrollTop;
     const isNear = current.scrollHeight - current.scrollTop - current.clientHeight < NEAR_PX;
     atEnd.current = isNear || (atEnd.current && !isUp);
-    if (current.scrollTop < NEAR_PX) earlier();
+    if (current.scrollTop < NEAR_PX) showEarlier();
     else if (atEnd.current && shown.value > PAGE_ROWS) shown.value = PAGE_ROWS;
   };
 
@@ -133,15 +133,15 @@ export function Timeline({
     observer.observe(current);
     for (const child of current.children) observer.observe(child);
     return () => observer.disconnect();
-  }, [pinned]);
+  }, [extraRows]);
 
   return (
     // A group rather than a landmark, because a page may show several conversations.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
-    <section class="roll" ref={scroller} onScroll={scrolled} tabIndex={0} role="group" aria-label={t("talk.messages")}>
+    <section class="roll" ref={scroller} onScroll={onScroll} tabIndex={0} role="group" aria-label={t("talk.messages")}>
       <div class={author ? "flow authored" : "flow"}>
         {hasMore && (
-          <button type="button" class="button bare earlier" onClick={earlier}>
+          <button type="button" class="button bare earlier" onClick={showEarlier}>
             {t("talk.earlier")}
           </button>
         )}

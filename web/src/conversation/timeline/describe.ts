@@ -23,8 +23,8 @@ export function nameOf(party: Party | undefined): string {
 /** What customers see. Their own actions are not reported back to them. */
 export const describeForCustomer: DescribeEvent = (event, model) => {
   const about = (key: Parameters<typeof t>[0], party: number | undefined): string | null => {
-    const who = model.party(party);
-    return model.isMine(party) || !who || who.role === "flow" ? null : t(key, { name: nameOf(who) });
+    const subject = model.party(party);
+    return model.isMine(party) || !subject || subject.role === "flow" ? null : t(key, { name: nameOf(subject) });
   };
   switch (event.type) {
     case "joined":

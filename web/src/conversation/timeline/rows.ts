@@ -23,7 +23,7 @@ export interface RowsOptions {
 
 const key = (event: Event): string => `e${event.seq}`;
 
-export function rows(events: readonly Event[], { model, describe, unread }: RowsOptions): Row[] {
+export function buildRows(events: readonly Event[], { model, describe, unread }: RowsOptions): Row[] {
   const out: Row[] = [];
   const gone = new Set(events.flatMap((event) => (event.type === "file_gone" ? [event.of] : [])));
   let before: Event | undefined;

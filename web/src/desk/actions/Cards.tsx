@@ -12,29 +12,29 @@ import { uid } from "../../transport/index.ts";
 import { Button, HelpIcon, WarningIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { explain, useAvailable } from "./requests.ts";
+import { actionErrorText, useActions } from "./requests.ts";
 
 interface CardsProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
 }
 
-export function ActionCards({ desk, one }: CardsProps) {
-  return runsOf(one.model.events.value)
+export function ActionCards({ desk, conversation }: CardsProps) {
+  return runsOf(conversation.model.events.value)
     .filter(({ stage }) => stage === "approval" || stage === "unknown")
-    .map((run) => <Card key={`${run.proposed.seq} ${run.stage}`} desk={desk} one={one} run={run} />);
+    .map((run) => <Card key={`${run.proposed.seq} ${run.stage}`} desk={desk} conversation={conversation} run={run} />);
 }
 
-function Card({ desk, one, run }: CardsProps & { run: Run }) {
+function Card({ desk, conversation, run }: CardsProps & { run: Run }) {
   const { seq: proposal, action, at, needs_confirmation, is_repeat } = run.proposed;
-  const { phase, audience, isClosed, customer } = one.facts.value;
-  const events = one.model.events.value;
+  const { phase, audience, isClosed, customer } = conversation.facts.value;
+  const events = conversation.model.events.value;
   const agreed = events.findLast((event) => event.type === "action" && event.proposal === proposal)?.seq ?? proposal;
   const hasWritten = events.some((event) => event.type === "message" && event.by === customer && event.seq > agreed);
-  const schema = useAvailable(one.session).find(({ name }) => name === action)?.parameters;
-  const request = useAction(explain);
+  const schema = useActions(conversation.session).find(({ name }) => name === action)?.parameters;
+  const request = useAction(actionErrorText);
   const isApproval = run.stage === "approval";
-  const path = { session: one.session, proposal };
+  const path = { session: conversation.session, proposal };
   const decide = async (isYes: boolean) => {
     const id = uid();
     if (isApproval) {
@@ -43,7 +43,7 @@ function Card({ desk, one, run }: CardsProps & { run: Run }) {
       await retryStaff("POST /v1/sessions/{session}/actions/{proposal}/outcome", { path, body: { id, happened: isYes } });
     }
     if (!isClosed) return;
-    await one.readLateEvents();
+    await conversation.readLateEvents();
     desk.lists.refresh();
   };
   // The second click of a double click is ignored: by then, the next card may be under the pointer.

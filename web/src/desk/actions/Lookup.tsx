@@ -17,7 +17,7 @@ import { Button } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import { isVerified } from "../state/customer.ts";
 import { isWithBot } from "../state/facts.ts";
-import { explain } from "./requests.ts";
+import { actionErrorText } from "./requests.ts";
 
 const ID_LENGTH_MAX = 64;
 
@@ -26,27 +26,29 @@ export const loadsByItself = ({ effect, bound, parameters }: ActionChoice): bool
 
 /** Without arguments of its own, a lookup is invalid only if the customer has not proved what it binds. */
 const explainLookup = (problem: ProblemDetails): string =>
-  problem.code === "invalid_arguments" ? t("lookup.unverified") : explain(problem);
+  problem.code === "invalid_arguments" ? t("lookup.unverified") : actionErrorText(problem);
 
 interface LookupProps {
-  one: Conversation;
+  conversation: Conversation;
   action: ActionChoice;
   /** Of all actions, oldest first. */
   runs: Run[];
 }
 
-export function Lookup({ one, action: { name, title }, runs }: LookupProps) {
-  const { value: facts } = one.facts;
+export function Lookup({ conversation, action: { name, title }, runs }: LookupProps) {
+  const { value: facts } = conversation.facts;
   const { busy, error, run } = useAction(explainLookup);
   const load = (id: string) =>
-    run(() => retryStaff("POST /v1/sessions/{session}/actions", { path: { session: one.session }, body: { id, action: name } }));
+    run(() =>
+      retryStaff("POST /v1/sessions/{session}/actions", { path: { session: conversation.session }, body: { id, action: name } }),
+    );
   const latest = runs.findLast(({ proposed }) => proposed.action === name);
   // A conversation has one open action. Another would make a bot's next proposal fail.
-  const hasBot = isWithBot(facts) || [...facts.here.values()].some(({ role }) => role === "bot");
+  const hasBot = isWithBot(facts) || [...facts.present.values()].some(({ role }) => role === "bot");
   const isFree = !runs.some(({ stage }) => stage === "running" || stage === "customer");
   const isDue = !latest && isVerified(facts) && isFree && !hasBot;
   // A rejected lookup may succeed after another action, a new link, or the customer's first reply.
-  const hasWritten = one.model.events.value.some(({ type, by }) => type === "message" && by === facts.customer);
+  const hasWritten = conversation.model.events.value.some(({ type, by }) => type === "message" && by === facts.customer);
   const attempt = `${runs.length} ${facts.link?.seq} ${hasWritten}`;
   const attempted = useSignal("");
   useEffect(() => {

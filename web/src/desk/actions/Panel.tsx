@@ -20,16 +20,16 @@ import { uid } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import { Lookup, loadsByItself } from "./Lookup.tsx";
-import { explain, useAvailable } from "./requests.ts";
+import { actionErrorText, useActions } from "./requests.ts";
 
-export function ActionPanel({ one }: { one: Conversation }) {
-  const actions = useAvailable(one.session);
-  const runs = runsOf(one.model.events.value);
+export function ActionPanel({ conversation }: { conversation: Conversation }) {
+  const actions = useActions(conversation.session);
+  const runs = runsOf(conversation.model.events.value);
   const forms = actions.filter((action) => !loadsByItself(action));
   return (
     <>
       {actions.filter(loadsByItself).map((action) => (
-        <Lookup key={action.name} one={one} action={action} runs={runs} />
+        <Lookup key={action.name} conversation={conversation} action={action} runs={runs} />
       ))}
       {forms.length > 0 && (
         <section aria-label={t("actions")}>
@@ -37,7 +37,7 @@ export function ActionPanel({ one }: { one: Conversation }) {
           {forms.map((action) => (
             <Item
               key={action.name}
-              session={one.session}
+              session={conversation.session}
               action={action}
               runs={runs.filter(({ proposed }) => proposed.action === action.name)}
             />
@@ -85,7 +85,7 @@ function Form({ session, action, runs, onClose }: ItemProps & { onClose: () => v
   /** A write is sent only after its arguments were shown as they were read. */
   const shown = useSignal<Json | null>(null);
   const isRead = action.effect === "read";
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(actionErrorText);
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => form.current?.querySelector<HTMLElement>(".field")?.focus(), []);
   useLayoutEffect(() => void form.current?.scrollIntoView({ block: "nearest" }), [shown.value]);

@@ -11,15 +11,15 @@ import { offerTitle } from "../list/Offer.tsx";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue } from "../state/facts.ts";
 import { isFocused } from "../state/focus.ts";
-import { chime, ring, wakeBell } from "./bell.ts";
+import { chime, enableAudio, ring } from "./bell.ts";
 import { notify, notifyReplies } from "./notifications.ts";
-import { showSign } from "./sign.ts";
+import { setTabStatus } from "./sign.ts";
 import { Tabs } from "./tabs.ts";
 
-export { isMute } from "./bell.ts";
+export { isSoundBlocked } from "./bell.ts";
 
 /** The minimum time between two chimes, in milliseconds. */
-const PAUSE = 10_000;
+const CHIME_INTERVAL_MS = 10_000;
 
 const settings = new Store("localStorage", "holdfast.desk.");
 /** The volume levels that the agent can choose from. The chosen level is kept in `localStorage`. */
@@ -42,29 +42,29 @@ export function allowNotifications(): void {
 }
 
 /** Starts alerting the agent to offers and messages. Returns the function that stops the alerts. */
-export function beginAlarm(desk: Desk): () => void {
+export function startAlerts(desk: Desk): () => void {
   const tabs = new Tabs(desk.agent);
   const ringing = new Map<string, () => void>();
-  const awake = new AbortController();
-  for (const press of ["pointerdown", "keydown"]) window.addEventListener(press, wakeBell, { signal: awake.signal });
+  const listeners = new AbortController();
+  for (const press of ["pointerdown", "keydown"]) window.addEventListener(press, enableAudio, { signal: listeners.signal });
 
   const announce = (offer: OfferDetails): (() => void) => {
     const seconds = (Date.parse(offer.deadline) - desk.time()) / 1000;
-    const quiet = tabs.isFirst ? ring(seconds, LOUDNESS[loudness.peek()]) : () => {};
+    const stopRinging = tabs.isRingingTab ? ring(seconds, LOUDNESS[loudness.peek()]) : () => {};
     const note =
-      tabs.isFirst && !tabs.isLookedAt
+      tabs.isRingingTab && !tabs.hasFocus
         ? notify(offerTitle(offer, "notify.offer"), { body: offer.service ?? offer.queue, tag: offer.reservation })
         : null;
     return () => {
-      quiet();
+      stopRinging();
       note?.close();
     };
   };
   const offers = effect(() => {
-    const there = desk.offers.value;
-    for (const offer of there) if (!ringing.has(offer.reservation)) ringing.set(offer.reservation, announce(offer));
+    const current = desk.offers.value;
+    for (const offer of current) if (!ringing.has(offer.reservation)) ringing.set(offer.reservation, announce(offer));
     for (const [reservation, end] of ringing) {
-      if (there.some((offer) => offer.reservation === reservation)) continue;
+      if (current.some((offer) => offer.reservation === reservation)) continue;
       end();
       ringing.delete(reservation);
     }
@@ -72,37 +72,37 @@ export function beginAlarm(desk: Desk): () => void {
 
   // Do not count the messages of the conversation that the agent is viewing. They need no sound.
   const unread = computed(() =>
-    desk.held.value
-      .filter((one) => !isFocused.value || one !== desk.current.value)
-      .reduce((sum, one) => sum + one.unread.value, desk.lists.unread.value.length),
+    desk.liveChats.value
+      .filter((conversation) => !isFocused.value || conversation !== desk.current.value)
+      .reduce((sum, conversation) => sum + conversation.unread.value, desk.lists.unread.value.length),
   );
   let before = unread.peek();
-  let chimed = 0;
+  let chimedAt = 0;
   const messages = effect(() => {
     const count = unread.value;
-    if (count > before && desk.isSettled && tabs.isFirst && Date.now() - chimed > PAUSE) {
-      chimed = Date.now();
+    if (count > before && desk.isSettled && tabs.isRingingTab && Date.now() - chimedAt > CHIME_INTERVAL_MS) {
+      chimedAt = Date.now();
       chime(LOUDNESS[loudness.peek()]);
     }
     before = count;
   });
   const replies = notifyReplies(desk, tabs);
-  const overdue = computed(() => desk.held.value.filter(({ facts }) => isOverdue(facts.value)).length);
+  const overdue = computed(() => desk.liveChats.value.filter(({ facts }) => isOverdue(facts.value)).length);
   let overdueBefore = overdue.peek();
   const deadlines = effect(() => {
-    if (overdue.value > overdueBefore && desk.isSettled && tabs.isFirst) chime(LOUDNESS[loudness.peek()]);
+    if (overdue.value > overdueBefore && desk.isSettled && tabs.isRingingTab) chime(LOUDNESS[loudness.peek()]);
     overdueBefore = overdue.value;
   });
   const sign = effect(() => {
     const [first] = desk.offers.value;
-    if (first) return showSign("rings", offerTitle(first, "title.offer"));
+    if (first) return setTabStatus("rings", offerTitle(first, "title.offer"));
     const count = unread.value;
-    showSign(count ? "unread" : "calm", count ? tDesk("title.unread", { count }) : tDesk("title.calm"));
+    setTabStatus(count ? "unread" : "calm", count ? tDesk("title.unread", { count }) : tDesk("title.calm"));
   });
 
   return () => {
     for (const end of [offers, messages, replies, deadlines, sign, ...ringing.values()]) end();
-    awake.abort();
+    listeners.abort();
     tabs.stop();
   };
 }

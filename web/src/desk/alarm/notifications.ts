@@ -23,7 +23,7 @@ export function notify(title: string, options: NotificationOptions, onClick?: ()
 }
 
 function unreadConversations(desk: Desk) {
-  const held = desk.held.value.filter(({ unread, session }) => unread.value > 0 && desk.isActive(session));
+  const held = desk.liveChats.value.filter(({ unread, session }) => unread.value > 0 && desk.isActive(session));
 
   return [
     ...held.map(({ session, name, unread }) => ({ session, name, count: unread.value, open: () => desk.choose(session) })),
@@ -45,7 +45,7 @@ export function notifyReplies(desk: Desk, tabs: Tabs): () => void {
       note?.close();
       known.delete(session);
     }
-    const isWanted = desk.isSettled && tabs.isFirst && !tabs.isLookedAt;
+    const isWanted = desk.isSettled && tabs.isRingingTab && !tabs.hasFocus;
     for (const { session, name, count, open } of unread) {
       const before = known.get(session);
       const isNew = isWanted && count > (before?.count ?? 0);

@@ -5,7 +5,7 @@
 
 import { uid } from "../../transport/index.ts";
 
-interface Word {
+interface TabMessage {
   tab: string;
   looked: boolean;
   /** Set by a new tab, to ask the others whether they have the focus. */
@@ -13,10 +13,9 @@ interface Word {
 }
 
 export class Tabs {
-  /** Whether this is the tab that rings. */
-  isFirst = !navigator.locks;
+  isRingingTab = !navigator.locks;
   private readonly id = uid();
-  private readonly looked = new Set<string>();
+  private readonly focusedTabs = new Set<string>();
   private readonly channel: BroadcastChannel | null;
   private readonly ended = new AbortController();
 
@@ -24,37 +23,37 @@ export class Tabs {
     const name = `holdfast.desk.${agent}`;
     const { signal } = this.ended;
     this.channel = typeof BroadcastChannel === "undefined" ? null : new BroadcastChannel(name);
-    if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<Word>) => this.hear(data);
-    for (const event of ["focus", "blur"]) window.addEventListener(event, () => this.tell(), { signal });
-    window.addEventListener("pagehide", () => this.tell({ looked: false }), { signal });
-    this.tell({ asks: true });
+    if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => this.receive(data);
+    for (const event of ["focus", "blur"]) window.addEventListener(event, () => this.broadcast(), { signal });
+    window.addEventListener("pagehide", () => this.broadcast({ looked: false }), { signal });
+    this.broadcast({ asks: true });
     // The lock is held until the tab closes, and then passes to the next one.
     navigator.locks
       ?.request(name, { signal }, () => {
-        this.isFirst = true;
+        this.isRingingTab = true;
         return new Promise<void>((done) => signal.addEventListener("abort", () => done()));
       })
       .catch(() => {});
   }
 
   /** Whether any tab of this desk has the focus. */
-  get isLookedAt(): boolean {
-    return document.hasFocus() || this.looked.size > 0;
+  get hasFocus(): boolean {
+    return document.hasFocus() || this.focusedTabs.size > 0;
   }
 
   stop(): void {
-    this.tell({ looked: false });
+    this.broadcast({ looked: false });
     this.ended.abort();
     this.channel?.close();
   }
 
-  private tell(more: Partial<Word> = {}): void {
-    this.channel?.postMessage({ tab: this.id, looked: document.hasFocus(), ...more } satisfies Word);
+  private broadcast(more: Partial<TabMessage> = {}): void {
+    this.channel?.postMessage({ tab: this.id, looked: document.hasFocus(), ...more } satisfies TabMessage);
   }
 
-  private hear({ tab, looked, asks }: Word): void {
-    if (looked) this.looked.add(tab);
-    else this.looked.delete(tab);
-    if (asks) this.tell();
+  private receive({ tab, looked, asks }: TabMessage): void {
+    if (looked) this.focusedTabs.add(tab);
+    else this.focusedTabs.delete(tab);
+    if (asks) this.broadcast();
   }
 }

@@ -12,22 +12,22 @@ import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import { languageOf } from "../state/customer.ts";
 import { tAssist as t } from "./i18n.ts";
-import { insert } from "./state.ts";
+import { insertIntoReply } from "./state.ts";
 
 const SEARCH_RESULTS = 8;
 
-export function Articles({ one }: { one: Conversation }) {
-  const searched = useSignal("");
-  const { customer, audience } = one.facts.value;
-  const latest = viewOf(one.model).value.events.findLast(
+export function Articles({ conversation }: { conversation: Conversation }) {
+  const searchText = useSignal("");
+  const { customer, audience } = conversation.facts.value;
+  const latest = viewOf(conversation.model).value.events.findLast(
     (event) => event.type === "message" && event.by === customer && event.audience === "all" && !event.answer,
   );
-  const query = searched.value || (latest?.type === "message" ? latest.text : "");
-  const options = { path: { session: one.session }, body: { query, limit: searched.value ? SEARCH_RESULTS : null } };
+  const query = searchText.value || (latest?.type === "message" ? latest.text : "");
+  const options = { path: { session: conversation.session }, body: { query, limit: searchText.value ? SEARCH_RESULTS : null } };
   const { data, problem } = useResource(
     async () => (query ? callStaff("POST /v1/sessions/{session}/assist/articles", options) : null),
     JSON.stringify(options),
-    languageOf(one.facts.value),
+    languageOf(conversation.facts.value),
   );
   return (
     <section class="assist-articles" aria-label={t("articles")}>
@@ -37,15 +37,15 @@ export function Articles({ one }: { one: Conversation }) {
         class="field"
         aria-label={t("articles.search")}
         placeholder={t("articles.search")}
-        onChange={({ currentTarget }) => (searched.value = currentTarget.value.trim())}
+        onChange={({ currentTarget }) => (searchText.value = currentTarget.value.trim())}
         onInput={({ currentTarget }) => {
-          if (!currentTarget.value) searched.value = "";
+          if (!currentTarget.value) searchText.value = "";
         }}
       />
       {data.value?.articles.map((article) => (
         <Article key={article.id} article={article}>
           {article.message && audience === "all" && (
-            <Button small onClick={() => insert(one, article.message ?? "")}>
+            <Button small onClick={() => insertIntoReply(conversation, article.message ?? "")}>
               {t("insert")}
             </Button>
           )}

@@ -10,35 +10,44 @@ import type { Conversation } from "../state/conversation.ts";
 import { languageOf } from "../state/customer.ts";
 import { Article } from "./Articles.tsx";
 import { tAssist as t } from "./i18n.ts";
-import { draftReply, explain, insert, queued, type Suggestion, stateOf, summarize, translate } from "./state.ts";
+import {
+  assistErrorText,
+  draftReply,
+  insertIntoReply,
+  runQueued,
+  type Suggestion,
+  stateOf,
+  summarize,
+  translate,
+} from "./state.ts";
 
 interface AssistBarProps {
-  one: Conversation;
+  conversation: Conversation;
   /** Sends a text as the composer does. Absent while the agent cannot write to the customer. */
   onSend: ((text: string) => void) | undefined;
 }
 
-export function AssistBar({ one, onSend }: AssistBarProps) {
-  const { suggestion, target, translatesIncoming } = stateOf(one.model);
-  const typed = one.draft("all").value;
-  const to = target.value || languageOf(one.facts.value) || language.value;
+export function AssistBar({ conversation, onSend }: AssistBarProps) {
+  const { suggestion, target, translatesIncoming } = stateOf(conversation.model);
+  const typed = conversation.draft("all").value;
+  const to = target.value || languageOf(conversation.facts.value) || language.value;
   const request = async (pending: Suggestion, work: () => Promise<Partial<Suggestion>>) => {
     suggestion.value = pending;
     const isWanted = () => suggestion.peek() === pending;
-    const result = await queued(isWanted, work).catch((problem) => ({ error: problemText(problem, explain) }));
+    const result = await runQueued(isWanted, work).catch((problem) => ({ error: problemText(problem, assistErrorText) }));
     if (isWanted()) suggestion.value = { ...pending, ...result };
   };
   const draft = async () => {
-    const { text, sources } = await draftReply(one.session);
+    const { text, sources } = await draftReply(conversation.session);
     return { text: text ?? "", sources };
   };
-  const summary = async () => ({ text: await summarize(one.session) });
-  const translation = async () => ({ text: await translate(one.session, typed, to) });
+  const summary = async () => ({ text: await summarize(conversation.session) });
+  const translation = async () => ({ text: await translate(conversation.session, typed, to) });
   const shown = suggestion.value;
   const isCurrent = shown?.kind !== "translation" || (shown.original === typed && onSend);
   return (
     <div class="assist">
-      {shown && isCurrent && <Card one={one} onSend={onSend} shown={shown} />}
+      {shown && isCurrent && <Card conversation={conversation} onSend={onSend} shown={shown} />}
       <div class="assist-bar">
         {onSend && (
           <Button bare small onClick={() => void request({ kind: "draft" }, draft)}>
@@ -81,12 +90,19 @@ export function AssistBar({ one, onSend }: AssistBarProps) {
   );
 }
 
-function Card({ one, onSend, shown: { kind, text, error, sources, original = "" } }: AssistBarProps & { shown: Suggestion }) {
-  const close = () => (stateOf(one.model).suggestion.value = null);
+function Card({
+  conversation,
+  onSend,
+  shown: { kind, text, error, sources, original = "" },
+}: AssistBarProps & { shown: Suggestion }) {
+  const close = () => (stateOf(conversation.model).suggestion.value = null);
   const confirm = (result: string) => {
     close();
-    if (kind === "draft") return insert(one, result);
-    one.model.thread.post({ op: "note", text: kind === "summary" ? result : t("translation.note", { text: original.trim() }) });
+    if (kind === "draft") return insertIntoReply(conversation, result);
+    conversation.model.thread.post({
+      op: "note",
+      text: kind === "summary" ? result : t("translation.note", { text: original.trim() }),
+    });
     if (kind === "summary") return;
     onSend?.(result);
     document.getElementById("write")?.focus();

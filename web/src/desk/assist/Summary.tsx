@@ -5,7 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { tAssist as t } from "./i18n.ts";
-import { appended, explain, queued, summarize } from "./state.ts";
+import { appendText, assistErrorText, runQueued, summarize } from "./state.ts";
 
 interface SummaryProps {
   session: string;
@@ -17,17 +17,17 @@ interface SummaryProps {
 }
 
 export function Summary({ session, note, isAutomatic, isTemporary }: SummaryProps) {
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(assistErrorText);
   const own = useRef({ isShown: true, text: "" }).current;
   const fill = async (isRequested: boolean) => {
-    const text = await queued(
+    const text = await runQueued(
       () => own.isShown,
       () => summarize(session),
     );
     const typed = note.peek() === own.text ? "" : note.peek();
     if (!text || !own.isShown || (typed && !isRequested)) return;
     own.text = text;
-    note.value = appended(typed, text);
+    note.value = appendText(typed, text);
   };
   useEffect(() => {
     if (isAutomatic && note.peek() === own.text) void run(() => fill(false));

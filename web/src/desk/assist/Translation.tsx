@@ -8,7 +8,7 @@ import { language } from "../../i18n/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { Button, GlobeIcon } from "../../ui/index.tsx";
 import { tAssist as t } from "./i18n.ts";
-import { explain, queued, stateOf, translate } from "./state.ts";
+import { assistErrorText, runQueued, stateOf, translate } from "./state.ts";
 
 export function Translation({ model, event }: { model: ConversationView; event: Event }) {
   const { translatesIncoming, incoming } = stateOf(model);
@@ -20,10 +20,10 @@ export function Translation({ model, event }: { model: ConversationView; event: 
 
 function Translated({ model, seq, source }: { model: ConversationView; seq: number; source: string }) {
   const { incoming } = stateOf(model);
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(assistErrorText);
   const isShown = useRef(true);
   const load = async () => {
-    const text = await queued(
+    const text = await runQueued(
       () => isShown.current,
       () => translate(model.session, source, language.peek()),
     );

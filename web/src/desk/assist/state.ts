@@ -12,7 +12,7 @@ import { tAssist as t } from "./i18n.ts";
 /** Longer than any model's deadline on the server. */
 const timeoutMs = 310_000;
 /** Browsers open six connections to a host, and a hung model must not take them all. */
-const CONCURRENT = 3;
+const CONCURRENT_REQUESTS = 3;
 
 export interface Suggestion {
   kind: "draft" | "summary" | "translation";
@@ -45,8 +45,8 @@ const waiting: (() => void)[] = [];
 let running = 0;
 
 /** Runs the newest request first, and skips one that nobody needs any more. */
-export async function queued<T>(isWanted: () => boolean, request: () => Promise<T>): Promise<T | undefined> {
-  if (running < CONCURRENT) running += 1;
+export async function runQueued<T>(isWanted: () => boolean, request: () => Promise<T>): Promise<T | undefined> {
+  if (running < CONCURRENT_REQUESTS) running += 1;
   else await new Promise<void>((start) => waiting.push(start));
   try {
     return isWanted() ? await request() : undefined;
@@ -57,7 +57,7 @@ export async function queued<T>(isWanted: () => boolean, request: () => Promise<
   }
 }
 
-export const explain = (problem: ProblemDetails): string =>
+export const assistErrorText = (problem: ProblemDetails): string =>
   problem.code === "model_failed" ? t("failed") : staffErrorText(problem);
 
 export const draftReply = (session: string) =>
@@ -74,11 +74,11 @@ export async function translate(session: string, text: string, target: string): 
   return (await callStaff("POST /v1/sessions/{session}/assist/translation", { path: { session }, body, timeoutMs })).text;
 }
 
-export const appended = (typed: string, text: string): string => (typed.trim() ? `${typed.trimEnd()}\n\n${text}` : text);
+export const appendText = (typed: string, text: string): string => (typed.trim() ? `${typed.trimEnd()}\n\n${text}` : text);
 
 /** Adds a text below whatever the agent has typed for the customer. */
-export function insert(one: Conversation, text: string): void {
-  one.to.value = "all";
-  one.draft("all").value = appended(one.draft("all").value, text);
+export function insertIntoReply(conversation: Conversation, text: string): void {
+  conversation.to.value = "all";
+  conversation.draft("all").value = appendText(conversation.draft("all").value, text);
   document.getElementById("write")?.focus();
 }

@@ -11,8 +11,8 @@ import { isServing } from "../state/facts.ts";
 export type ColleagueAction = "conference" | "transfer" | "remove";
 
 /** What the serving agent can do with a colleague who has joined. */
-export function colleagueActions(one: Conversation, { consult, mode, agent }: OpenConsult) {
-  const isInvited = one.facts.value.consults.some(
+export function colleagueActions(conversation: Conversation, { consult, mode, agent }: OpenConsult) {
+  const isInvited = conversation.facts.value.consults.some(
     (other) => !other.agent && "agent" in other.target && other.target.agent === agent,
   );
   const action = (name: ColleagueAction, run: () => void) => ({
@@ -22,18 +22,18 @@ export function colleagueActions(one: Conversation, { consult, mode, agent }: Op
   });
   return [
     ...(mode === "consult" && !isInvited
-      ? [action("conference", () => one.request({ op: "consult", agent, mode: "conference" }))]
+      ? [action("conference", () => conversation.request({ op: "consult", agent, mode: "conference" }))]
       : []),
-    action("transfer", () => one.request({ op: "transfer", agent })),
-    action("remove", () => one.request({ op: "end_consult", consult })),
+    action("transfer", () => conversation.request({ op: "transfer", agent })),
+    action("remove", () => conversation.request({ op: "end_consult", consult })),
   ];
 }
 
-export function ColleagueActions({ one, consult }: { one: Conversation; consult: OpenConsult }) {
-  const isPending = (["consult", "transfer", "end_consult"] as const).some((op) => one.isPending(op));
+export function ColleagueActions({ conversation, consult }: { conversation: Conversation; consult: OpenConsult }) {
+  const isPending = (["consult", "transfer", "end_consult"] as const).some((op) => conversation.isPending(op));
   return (
     <div class="colleague-actions" role="group" aria-label={agentName(consult.agent)}>
-      {colleagueActions(one, consult).map(({ name, label, run }) => (
+      {colleagueActions(conversation, consult).map(({ name, label, run }) => (
         <Button key={name} small title={label} disabled={isPending} onClick={run}>
           {tDesk(`colleague.${name}`)}
         </Button>
@@ -42,19 +42,25 @@ export function ColleagueActions({ one, consult }: { one: Conversation; consult:
   );
 }
 
-export function Invitation({ one, consult: { consult, mode, target } }: { one: Conversation; consult: OpenConsult }) {
+export function Invitation({
+  conversation,
+  consult: { consult, mode, target },
+}: {
+  conversation: Conversation;
+  consult: OpenConsult;
+}) {
   const name = inviteeName(target);
   return (
     <li>
       <Avatar icon={ClockIcon} />
       <span class="grow cut">{name}</span>
       <span class="small-text soft">{tDesk(`people.invited.${mode}`)}</span>
-      {isServing(one.facts.value) && (
+      {isServing(conversation.facts.value) && (
         <Button
           bare
           small
           aria-label={tDesk("colleague.cancelWhom", { name })}
-          onClick={() => one.request({ op: "end_consult", consult })}
+          onClick={() => conversation.request({ op: "end_consult", consult })}
         >
           {tDesk("notes.later")}
         </Button>

@@ -6,7 +6,7 @@ import { isolate } from "../../i18n/index.ts";
 import { choices } from "../../staff/choices.ts";
 import { useAvailability } from "../../staff/colleagues.tsx";
 import { me, retryStaff } from "../../staff/index.ts";
-import { find } from "../../staff/parts/Choose.tsx";
+import { filterChoices } from "../../staff/parts/Combobox.tsx";
 import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
@@ -17,23 +17,24 @@ import { colleagueErrorText, type Invitee, invitees } from "./invitees.ts";
 
 const MODES = ["consult", "conference"] as const;
 /** Rows shown at once; typing finds the others. */
-const SHOWN = 50;
+const ROWS_MAX = 50;
 
-export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
+export function InviteDialog({ conversation, onClose }: { conversation: Conversation; onClose: () => void }) {
   const text = useSignal("");
   const chosen = useSignal("");
   const mode = useSignal<ConsultMode>("consult");
-  const note = one.draft("invite");
+  const note = conversation.draft("invite");
   const { busy, error, run } = useAction(colleagueErrorText);
-  const facts = one.facts.value;
-  const empty = useAvailability(text.value, true, facts.unit);
-  const found = find(invitees(choices.value, facts, me.value?.agent ?? ""), text.value).slice(0, SHOWN);
+  const facts = conversation.facts.value;
+  const emptyText = useAvailability(text.value, true, facts.unit);
+  const found = filterChoices(invitees(choices.value, facts, me.value?.agent ?? ""), text.value).slice(0, ROWS_MAX);
   const enabled = found.filter(({ disabled }) => !disabled);
   // A search selects its best match, so that typing a name and pressing Enter is enough.
   const selected = enabled.find(({ value }) => value === chosen.value) ?? (text.value.trim() ? enabled[0] : undefined);
   const invite = async ({ target }: Invitee) => {
     const body = { id: uid(), ...target, mode: mode.value, ...(note.value.trim() ? { note: note.value.trim() } : {}) };
-    if (!(await run(() => retryStaff("POST /v1/sessions/{session}/consults", { path: { session: one.session }, body })))) return;
+    if (!(await run(() => retryStaff("POST /v1/sessions/{session}/consults", { path: { session: conversation.session }, body }))))
+      return;
     note.value = "";
     onClose();
   };
@@ -68,7 +69,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
               {invitee.label}
             </Option>
           ))}
-          {found.length === 0 && <p class="soft">{empty}</p>}
+          {found.length === 0 && <p class="soft">{emptyText}</p>}
         </div>
       </fieldset>
       <fieldset class="options">
@@ -79,7 +80,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
             name="mode"
             value={value}
             checked={mode.value === value}
-            detail={tDesk(`invite.${value}Hint`, { name: isolate(one.name) })}
+            detail={tDesk(`invite.${value}Hint`, { name: isolate(conversation.name) })}
             onSelect={() => (mode.value = value)}
           >
             {tDesk(`invite.${value}`)}

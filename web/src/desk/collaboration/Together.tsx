@@ -5,13 +5,13 @@ import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { isolate } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { find } from "../../staff/parts/Choose.tsx";
+import { filterChoices } from "../../staff/parts/Combobox.tsx";
 import { useSuggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { type Colleague, candidates, handleOf, typedName } from "./mentions.ts";
 
-const SUGGESTIONS = 5;
+const SUGGESTIONS_MAX = 5;
 const TYPING_TIMEOUT_MS = 8000;
 
 /** Suggests colleagues while a name is typed after `@`. */
@@ -23,10 +23,10 @@ export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
   const found =
     typed === undefined
       ? []
-      : find(
-          candidates(typed, team).map((one) => ({ ...one, value: one.agent, label: one.nick || one.agent })),
+      : filterChoices(
+          candidates(typed, team).map((member) => ({ ...member, value: member.agent, label: member.nick || member.agent })),
           typed,
-        ).slice(0, SUGGESTIONS);
+        ).slice(0, SUGGESTIONS_MAX);
   const insert = (colleague: Colleague | undefined) => {
     if (!box || !colleague) return;
     box.setRangeText(`${handleOf(colleague, team)} `, caret - (typed?.length ?? 0), caret, "end");
@@ -43,9 +43,9 @@ export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
   const onKey = (key: KeyboardEvent): boolean => found.length > 0 && !key.isComposing && !key.altKey && list.onKey(key);
   const suggestions = found.length > 0 && (
     <div id="mentions" class="menu choices" role="listbox" aria-label={tDesk("mention.title")}>
-      {found.map((one, row) => (
-        <div key={one.agent} {...list.option(row)}>
-          <bdi>{one.label}</bdi> <span class="soft small-text">{one.agent}</span>
+      {found.map((member, row) => (
+        <div key={member.agent} {...list.option(row)}>
+          <bdi>{member.label}</bdi> <span class="soft small-text">{member.agent}</span>
         </div>
       ))}
     </div>
@@ -53,7 +53,7 @@ export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
   return { onKey, suggestions, list: list.activeId ? { id: "mentions", row: list.activeId } : undefined };
 }
 
-export function Replying({ one: { model }, me }: { one: Conversation; me: string }) {
+export function Replying({ conversation: { model }, me }: { conversation: Conversation; me: string }) {
   const outside = model instanceof StaffConversationModel ? Object.entries(model.composing.value) : [];
   const agents = new Set([
     ...outside.filter(([, at]) => now.value - at < TYPING_TIMEOUT_MS).map(([agent]) => agent),

@@ -3,9 +3,9 @@
 import type { AgentChoice, Choices, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { availableIn, isLarge, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { availableByQueue, isLargeCenter, queueTitle, skillLevels } from "../../staff/choices.ts";
 import { awayText, colleagueLabel } from "../../staff/colleagues.tsx";
-import type { Choice } from "../../staff/parts/Choose.tsx";
+import type { Choice } from "../../staff/parts/Combobox.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Facts } from "../state/facts.ts";
 
@@ -33,7 +33,11 @@ const mayAccept = ({ state, load, capacity }: AgentChoice): boolean =>
 const isSignedOut = ({ state }: AgentChoice): boolean => state === "signed_out";
 
 /** Signed-in colleagues, then queues, then the others. A change of load or readiness moves no row. */
-export function invitees(choices: Choices | null, { unit, here }: Pick<Facts, "unit" | "here">, me: string): Invitee[] {
+export function invitees(
+  choices: Choices | null,
+  { unit, present: here }: Pick<Facts, "unit" | "present">,
+  me: string,
+): Invitee[] {
   const present = [...here.values()].filter(({ audience }) => audience === "all").map(({ agent }) => agent);
   const colleagues = (choices?.agents ?? []).filter(
     ({ agent, units, disabled }) => !disabled && units.includes(unit) && ![me, ...present].includes(agent),
@@ -67,7 +71,7 @@ function statusOf({ state, load, capacity }: AgentChoice): string {
 }
 
 function queueRow(queue: string, colleagues: readonly AgentChoice[]): Invitee {
-  const available = isLarge.value ? availableIn.value?.[queue] : undefined;
+  const available = isLargeCenter.value ? availableByQueue.value?.[queue] : undefined;
   const isStaffed = available ?? colleagues.some((one) => one.queues.includes(queue) && mayAccept(one));
   const count = available ?? colleagues.filter(({ state, queues }) => state === "ready" && queues.includes(queue)).length;
   return {

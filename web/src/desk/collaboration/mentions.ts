@@ -16,31 +16,33 @@ export function handleOf({ agent, nick }: Colleague, team: readonly Colleague[])
 }
 
 /** What follows each `@` that starts a word. */
-const afterSigns = (text: string): string[] => text.split(/(?:^|[\s(,;])@(?=\S)/).slice(1);
+const textsAfterAt = (text: string): string[] => text.split(/(?:^|[\s(,;])@(?=\S)/).slice(1);
 
 /** The accounts that a note mentions. The longest name wins, so "@Ann Lee" does not notify Ann. */
 export function mentionedIn(text: string, team: readonly Colleague[]): string[] {
-  const found = afterSigns(text)
+  const found = textsAfterAt(text)
     .map(fold)
     .flatMap((rest) => {
       const fits = (name: string) =>
         name !== "" && rest.startsWith(fold(name)) && !/^[-_.@]?[\p{L}\p{N}]/u.test(rest.slice(fold(name).length));
       const names = team
         .filter(({ agent, nick }) => fits(agent) || fits(nick))
-        .flatMap((one) => [one.agent, handleOf(one, team)].filter(fits).map(({ length }) => ({ agent: one.agent, length })));
+        .flatMap((colleague) =>
+          [colleague.agent, handleOf(colleague, team)].filter(fits).map(({ length }) => ({ agent: colleague.agent, length })),
+        );
       return names.sort((a, b) => b.length - a.length)[0]?.agent ?? [];
     });
   return [...new Set(found)];
 }
 
-const SEARCHED = { mentions: 20, words: 5 };
+const SEARCH_LIMITS = { mentions: 20, words: 5 };
 
 /** The searches that find everyone whom a note may mention. A word is added only while too many match. */
 export const mentionSearches = (text: string, hasMore: (text: string) => boolean): string[] =>
-  afterSigns(text)
-    .slice(0, SEARCHED.mentions)
+  textsAfterAt(text)
+    .slice(0, SEARCH_LIMITS.mentions)
     .flatMap((rest) => {
-      const words = rest.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0, SEARCHED.words) ?? [];
+      const words = rest.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0, SEARCH_LIMITS.words) ?? [];
       const searches = words.map((_, at) => words.slice(0, at + 1).join(" "));
       return searches.filter((_, at) => searches.slice(0, at).every(hasMore));
     });

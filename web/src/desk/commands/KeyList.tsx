@@ -5,7 +5,7 @@ import { availableTags, choices, hasInbox, mayPark } from "../../staff/choices.t
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
-import { changeKey, FIXED, KEYS, type KeyName, keyOf, pressed } from "./keys.ts";
+import { changeKey, FIXED_KEYS, KEYS, type KeyName, keyOf, shortcutOf } from "./keys.ts";
 
 import "./palette.css";
 
@@ -40,17 +40,17 @@ function isAvailable(name: KeyName): boolean {
 }
 
 export function KeyList({ onClose }: { onClose: () => void }) {
-  const asks = useSignal<KeyName | null>(null);
-  const trouble = useSignal("");
+  const editedKey = useSignal<KeyName | null>(null);
+  const error = useSignal("");
   const take = (key: KeyboardEvent, name: KeyName) => {
-    if (asks.value !== name || ["Control", "Alt", "Shift", "Meta", "Tab"].includes(key.key)) return;
+    if (editedKey.value !== name || ["Control", "Alt", "Shift", "Meta", "Tab"].includes(key.key)) return;
     key.preventDefault();
     key.stopPropagation();
-    const next = key.key === "Escape" ? null : pressed(key);
+    const next = key.key === "Escape" ? null : shortcutOf(key);
     // A shortcut needs Ctrl, Alt or a function key. Otherwise its character could no longer be typed.
-    const isGood = next === null || /^(Ctrl|Alt) |^F\d+$/.test(next);
-    trouble.value = isGood && changeKey(name, next) ? "" : tDesk(isGood ? "keys.taken" : "keys.bare", { key: next ?? "" });
-    asks.value = null;
+    const isValid = next === null || /^(Ctrl|Alt) |^F\d+$/.test(next);
+    error.value = isValid && changeKey(name, next) ? "" : tDesk(isValid ? "keys.taken" : "keys.bare", { key: next ?? "" });
+    editedKey.value = null;
   };
   return (
     <Dialog label={tDesk("keys.title")} class="key-list" onClose={onClose}>
@@ -60,17 +60,17 @@ export function KeyList({ onClose }: { onClose: () => void }) {
           <div key={name}>
             <dt>{tDesk(LABELS[name])}</dt>
             <dd>
-              {FIXED.includes(name) ? (
+              {FIXED_KEYS.includes(name) ? (
                 <kbd>{keyOf(name)}</kbd>
               ) : (
                 <button
                   type="button"
                   aria-label={tDesk("keys.change", { command: tDesk(LABELS[name]), key: keyOf(name) })}
-                  onClick={() => (asks.value = name)}
+                  onClick={() => (editedKey.value = name)}
                   onKeyDown={(key) => take(key, name)}
-                  onBlur={() => (asks.value = null)}
+                  onBlur={() => (editedKey.value = null)}
                 >
-                  <kbd>{asks.value === name ? tDesk("keys.press") : keyOf(name)}</kbd>
+                  <kbd>{editedKey.value === name ? tDesk("keys.press") : keyOf(name)}</kbd>
                 </button>
               )}
             </dd>
@@ -78,7 +78,7 @@ export function KeyList({ onClose }: { onClose: () => void }) {
         ))}
       </dl>
       <p class="trouble" role="alert">
-        {trouble.value}
+        {error.value}
       </p>
       <div class="row">
         <span class="grow small-text soft">{tDesk("keys.how")}</span>

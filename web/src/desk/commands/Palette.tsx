@@ -15,7 +15,7 @@ import "./palette.css";
 
 const GROUPS = ["here", "self", "others", "contacts"] as const;
 /** The maximum number of rows per group: with an empty search box (`all`), and during a search (`found`). */
-const SHOWN = { all: 8, found: 12 };
+const ROWS_MAX = { all: 8, found: 12 };
 
 /**
  * Returns the commands that match the search text. Each search word must be the start of a word in the label.
@@ -55,7 +55,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const prompt = tDesk("commands.findContacts");
   const shown = GROUPS.map((group) => ({
     group,
-    rows: found.filter((one) => one.group === group).slice(0, text.value ? SHOWN.found : SHOWN.all),
+    rows: found.filter((one) => one.group === group).slice(0, text.value ? ROWS_MAX.found : ROWS_MAX.all),
   })).filter(({ rows }) => rows.length);
   const rows = shown.flatMap((part) => part.rows);
   const run = (command: Command | undefined) => {

@@ -8,23 +8,33 @@ import { AddPersonIcon, BubbleIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } f
 import { colleagueActions } from "../collaboration/Consults.tsx";
 import { tDesk } from "../i18n.ts";
 import { pullable } from "../list/Views.tsx";
-import { TAGS } from "../sheet/Sheet.tsx";
+import { TAGS_ID } from "../sheet/ConversationPane.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isServing } from "../state/facts.ts";
 import type { Command } from "./commands.ts";
 
-export function centerCommands(one: Conversation): Command[] {
-  const { value: facts } = one.facts;
+export function centerCommands(conversation: Conversation): Command[] {
+  const { value: facts } = conversation.facts;
   const canInvite = isServing(facts) && !facts.inbox;
   const canTag = (facts.phase === "open" || facts.phase === "wrap-up") && availableTags(facts.unit).length > 0;
   const colleagues = canInvite ? facts.consults.filter(({ agent }) => agent) : [];
   const list: (Omit<Command, "group"> | false)[] = [
-    canInvite && { label: tDesk("invite.long"), icon: AddPersonIcon, key: "invite", run: () => (one.dialog.value = "invite") },
-    one.canPark && { label: tDesk("park.long"), icon: TrayIcon, key: "park", run: () => (one.dialog.value = "park") },
-    canTag && { label: tDesk("tags.add"), icon: TagIcon, key: "tag", run: () => toggleMenu(TAGS) },
+    canInvite && {
+      label: tDesk("invite.long"),
+      icon: AddPersonIcon,
+      key: "invite",
+      run: () => (conversation.dialog.value = "invite"),
+    },
+    conversation.canPark && {
+      label: tDesk("park.long"),
+      icon: TrayIcon,
+      key: "park",
+      run: () => (conversation.dialog.value = "park"),
+    },
+    canTag && { label: tDesk("tags.add"), icon: TagIcon, key: "tag", run: () => toggleMenu(TAGS_ID) },
     ...colleagues
-      .flatMap((consult) => colleagueActions(one, consult))
+      .flatMap((consult) => colleagueActions(conversation, consult))
       .map(({ label, run }) => ({ label, run, icon: PersonIcon })),
   ];
   return list.filter((command) => command !== false).map((command) => ({ ...command, group: "here" }));

@@ -1,6 +1,6 @@
 /** The desk's commands. Users run them from the command palette or with keyboard shortcuts. */
 
-import { ask } from "../../staff/address.ts";
+import { updateQuery } from "../../staff/address.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { signOut } from "../../staff/index.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
@@ -24,9 +24,9 @@ import {
 import { LOUDNESS, type Loudness, loudness, setLoudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
-import { reasonName, reasons } from "../list/Own.tsx";
-import { FINISH, FINISH_MENU, submitFinish } from "../sheet/Finish.tsx";
-import { TRANSFER } from "../sheet/Transfer.tsx";
+import { reasonName, reasons } from "../list/AgentStatus.tsx";
+import { FINISH_FORM_ID, FINISH_MENU_ID, submitFinish } from "../sheet/FinishForm.tsx";
+import { TRANSFER_MENU_ID } from "../sheet/Transfer.tsx";
 import type { Desk } from "../state/desk.ts";
 import { isServing as serves } from "../state/facts.ts";
 import { toView, VIEWS } from "../state/view.ts";
@@ -44,39 +44,45 @@ export interface Command {
 }
 
 /** Callbacks that open the page's dialogs and panels. */
-export interface Page {
+export interface PageActions {
   showCommands: () => void;
   showKeys: () => void;
   /** Opens or closes the contact panel in a narrow window. A wide window always shows the panel. */
   showPerson: (open?: boolean) => void;
 }
 
-export const writeOn = (): void => document.getElementById("write")?.focus();
+export const focusComposer = (): void => document.getElementById("write")?.focus();
 
 /** The commands that are available now, in the palette's order. */
-export function commands(desk: Desk, page: Page): Command[] {
-  return [...here(desk, page), ...self(desk, page), ...others(desk), ...newMessageCommands(desk), ...takeCommands(desk)];
+export function commands(desk: Desk, page: PageActions): Command[] {
+  return [
+    ...conversationCommands(desk, page),
+    ...agentCommands(desk, page),
+    ...navigationCommands(desk),
+    ...newMessageCommands(desk),
+    ...takeCommands(desk),
+  ];
 }
 
-function here(desk: Desk, page: Page): Command[] {
-  const { value: one } = desk.current;
-  if (!one) return [];
-  const { phase, inbox } = one.facts.value;
-  const isServing = serves(one.facts.value);
+function conversationCommands(desk: Desk, page: PageActions): Command[] {
+  const { value: conversation } = desk.current;
+  if (!conversation) return [];
+  const { phase, inbox } = conversation.facts.value;
+  const isServing = serves(conversation.facts.value);
   const list: (Command | false)[] = [
     isServing && {
       group: "here",
       label: tDesk(inbox ? "assign.title" : "transfer.long"),
       icon: TransferIcon,
       key: "transfer",
-      run: () => toggleMenu(TRANSFER),
+      run: () => toggleMenu(TRANSFER_MENU_ID),
     },
     isServing && {
       group: "here",
       label: tDesk("write.toColleagues"),
       icon: EyeOffIcon,
       key: "whisper",
-      run: () => whisper(desk),
+      run: () => toggleWhisper(desk),
     },
     (isServing || phase === "wrap-up") && {
       group: "here",
@@ -85,30 +91,40 @@ function here(desk: Desk, page: Page): Command[] {
       key: "finish",
       run: finish,
     },
-    ...centerCommands(one),
+    ...centerCommands(conversation),
     isServing &&
-      !!inbox && { group: "here", label: tDesk("finish.spam"), icon: BlockIcon, run: () => one.complete({ spam: true }) },
+      !!inbox && {
+        group: "here",
+        label: tDesk("finish.spam"),
+        icon: BlockIcon,
+        run: () => conversation.complete({ spam: true }),
+      },
     isServing &&
       !inbox && {
         group: "here",
         label: tDesk("more.close"),
         icon: CloseIcon,
-        run: () => one.close(),
+        run: () => conversation.close(),
       },
     phase === "open" &&
       !inbox && {
         group: "here",
         label: tDesk(isServing ? "more.leave" : "more.leaveCoaching"),
         icon: AnchorIcon,
-        run: () => one.leave(),
+        run: () => conversation.leave(),
       },
     { group: "here", label: tDesk("person.long"), icon: UnverifiedIcon, key: "person", run: () => page.showPerson() },
-    phase === "done" && { group: "here", label: tDesk("done.close"), icon: CloseIcon, run: () => desk.close(one.session) },
+    phase === "done" && {
+      group: "here",
+      label: tDesk("done.close"),
+      icon: CloseIcon,
+      run: () => desk.close(conversation.session),
+    },
   ];
   return list.filter((command) => command !== false);
 }
 
-function self(desk: Desk, page: Page): Command[] {
+function agentCommands(desk: Desk, page: PageActions): Command[] {
   const [offer] = desk.offers.value;
   const name = offer ? customerName(offer.nick, offer.session) : "";
   const list: (Command | false)[] = [
@@ -132,7 +148,7 @@ function self(desk: Desk, page: Page): Command[] {
         group: "self",
         label: `${tDesk("own.notReady")}: ${reasonName(reason)}`,
         icon: ClockIcon,
-        run: () => void desk.go("not_ready", reason),
+        run: () => void desk.setAvailability("not_ready", reason),
       }),
     ),
     ...(Object.keys(LOUDNESS) as Loudness[])
@@ -146,25 +162,25 @@ function self(desk: Desk, page: Page): Command[] {
   return list.filter((command) => command !== false);
 }
 
-function others(desk: Desk): Command[] {
+function navigationCommands(desk: Desk): Command[] {
   const near = (step: number) => () => {
-    const session = desk.lists.near(step);
+    const session = desk.lists.sessionAt(step);
     if (session) desk.choose(session);
   };
-  const people = desk.held.value.map((one): Command => {
-    const { last } = one.facts.value;
+  const heldCommands = desk.liveChats.value.map((conversation): Command => {
+    const { last } = conversation.facts.value;
     const words = last ? `, ${last.text.slice(0, 60)}` : "";
     return {
       group: "others",
-      label: `${one.name}${words}`,
+      label: `${conversation.name}${words}`,
       icon: WebIcon,
-      run: () => desk.choose(one.session),
+      run: () => desk.choose(conversation.session),
     };
   });
   return [
     { group: "others", label: tDesk("keys.next"), icon: DownIcon, key: "next", run: near(1) },
     { group: "others", label: tDesk("keys.previous"), icon: UpIcon, key: "previous", run: near(-1) },
-    ...people,
+    ...heldCommands,
     ...desk.lists.assigned.value.map(
       ({ session, nick, subject }): Command => ({
         group: "others",
@@ -178,20 +194,20 @@ function others(desk: Desk): Command[] {
         group: "others",
         label: tInbox("view.go", { name: tInbox(`view.${name}`) }),
         icon: ListIcon,
-        run: () => ask(toView(name), { step: true }),
+        run: () => updateQuery(toView(name), { step: true }),
       }),
     ),
   ];
 }
 
 function toggleReady(desk: Desk): void {
-  void desk.go(desk.own.value?.state === "ready" ? "not_ready" : "ready");
+  void desk.setAvailability(desk.agentState.value?.state === "ready" ? "not_ready" : "ready");
 }
 
-function whisper(desk: Desk): void {
-  const { value: one } = desk.current;
-  if (one) one.to.value = one.to.value === "staff" ? "all" : "staff";
-  writeOn();
+function toggleWhisper(desk: Desk): void {
+  const { value: conversation } = desk.current;
+  if (conversation) conversation.to.value = conversation.to.value === "staff" ? "all" : "staff";
+  focusComposer();
 }
 
 /**
@@ -199,21 +215,21 @@ function whisper(desk: Desk): void {
  * agent sees what will be stored. The second press submits the form.
  */
 function finish(): void {
-  const form = document.getElementById(FINISH);
+  const form = document.getElementById(FINISH_FORM_ID);
   if (form?.contains(document.activeElement)) submitFinish();
   else if (form?.checkVisibility()) form.querySelector("input")?.focus();
-  else toggleMenu(FINISH_MENU);
+  else toggleMenu(FINISH_MENU_ID);
 }
 
 /** Runs a shortcut's command. Returns false if the command is not available now. */
-export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk, page: Page): boolean {
-  const always: Partial<Record<KeyName, () => void>> = { commands: page.showCommands, write: writeOn, part: nextPart };
+export function runShortcut({ name, nth }: { name: KeyName; nth?: number }, desk: Desk, page: PageActions): boolean {
+  const always: Partial<Record<KeyName, () => void>> = { commands: page.showCommands, write: focusComposer, part: focusNextArea };
   if (always[name]) {
     always[name]();
     return true;
   }
   if (name === "nth" && nth) {
-    const session = desk.lists.near(nth, true);
+    const session = desk.lists.sessionAt(nth, true);
     if (session) desk.choose(session);
     return session !== undefined;
   }
@@ -223,7 +239,7 @@ export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk
 }
 
 /** Moves the focus to the next area: the list, the timeline, the composer, the contact panel. */
-function nextPart(): void {
+function focusNextArea(): void {
   const parts = [document.querySelector(".line.here") ? ".line.here" : "#ready", ".roll", "#write", ".side button, .side input"]
     .map((selector) => document.querySelector<HTMLElement>(selector))
     .filter((part) => part?.checkVisibility());

@@ -33,12 +33,12 @@ export const KEYS = {
 } as const;
 export type KeyName = keyof typeof KEYS;
 /** The shortcuts that users cannot change. */
-export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark", "sendAndComplete"];
+export const FIXED_KEYS: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark", "sendAndComplete"];
 
 const store = new Store("localStorage", "holdfast.desk.");
-const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});
+const customKeys = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});
 
-export const keyOf = (name: KeyName): string => own.value[name] ?? KEYS[name];
+export const keyOf = (name: KeyName): string => customKeys.value[name] ?? KEYS[name];
 
 /**
  * Assigns a shortcut to a command. A null `key` restores the default shortcut. Returns false if another
@@ -47,13 +47,13 @@ export const keyOf = (name: KeyName): string => own.value[name] ?? KEYS[name];
 export function changeKey(name: KeyName, key: string | null): boolean {
   const names = Object.keys(KEYS) as KeyName[];
   if (key && names.some((other) => other !== name && keyOf(other) === key)) return false;
-  const { [name]: _, ...rest } = own.value;
-  own.value = key && key !== KEYS[name] ? { ...rest, [name]: key } : rest;
-  store.set("keys", own.value);
+  const { [name]: _, ...rest } = customKeys.value;
+  customKeys.value = key && key !== KEYS[name] ? { ...rest, [name]: key } : rest;
+  store.set("keys", customKeys.value);
   return true;
 }
 
-const NAMES: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape: "Esc", " ": "Space" };
+const KEY_LABELS: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape: "Esc", " ": "Space" };
 
 type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
 
@@ -63,11 +63,11 @@ type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKe
  * other than an ASCII letter or digit. Cmd counts as Ctrl. Returns null for AltGr combinations, because users
  * need them to type characters.
  */
-export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
+export function shortcutOf({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
   if (altKey && ctrlKey) return null;
   const isPlain = /^[a-z0-9]$/i.test(key);
   const letter = isPlain ? key : (code.match(/^(?:Key|Digit)(.)$/)?.[1] ?? key);
-  const name = NAMES[key] ?? (altKey ? letter : key);
+  const name = KEY_LABELS[key] ?? (altKey ? letter : key);
   const held = [(ctrlKey || metaKey) && "Ctrl", altKey && "Alt", shiftKey && name.length > 1 && "Shift"].filter(Boolean);
   return [...held, name.length === 1 && held.length ? name.toLocaleUpperCase("en") : name].join(" ");
 }
@@ -77,7 +77,7 @@ export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press
  * field holds the digit.
  */
 export function commandOf(press: Press): { name: KeyName; nth?: number } | null {
-  const key = pressed(press);
+  const key = shortcutOf(press);
   if (!key) return null;
   const nth = key.match(/^Alt ([1-9])$/)?.[1];
   if (nth) return { name: "nth", nth: Number(nth) };

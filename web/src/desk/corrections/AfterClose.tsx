@@ -15,8 +15,8 @@ import type { Desk } from "../state/desk.ts";
 
 import "./corrections.css";
 
-export function AfterClose({ desk, one }: { desk: Desk; one: Conversation }) {
-  const { session } = one;
+export function AfterClose({ desk, conversation }: { desk: Desk; conversation: Conversation }) {
+  const { session } = conversation;
   const { busy, error, run } = useAction((problem) =>
     problem.code === "session_open" ? tDesk("followUp.session_open") : staffErrorText(problem),
   );
@@ -29,27 +29,29 @@ export function AfterClose({ desk, one }: { desk: Desk; one: Conversation }) {
   return (
     <div class="after-close row">
       <ErrorLine text={error.value} />
-      <Button bare small icon={EditIcon} onClick={() => (one.dialog.value = "note")}>
+      <Button bare small icon={EditIcon} onClick={() => (conversation.dialog.value = "note")}>
         {t("note.add")}
       </Button>
-      {!desk.only && !one.facts.value.mergedInto && !importedData(one.model.events.value) && (
+      {!desk.onlySession && !conversation.facts.value.mergedInto && !importedData(conversation.model.events.value) && (
         <Button bare small disabled={busy.value} onClick={() => void run(reopen)}>
           {t("reopen.silently")}
         </Button>
       )}
-      {one.dialog.value === "note" && <NoteDialog one={one} onClose={() => (one.dialog.value = null)} />}
+      {conversation.dialog.value === "note" && (
+        <NoteDialog conversation={conversation} onClose={() => (conversation.dialog.value = null)} />
+      )}
     </div>
   );
 }
 
-function NoteDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
+function NoteDialog({ conversation, onClose }: { conversation: Conversation; onClose: () => void }) {
   const { busy, error, run } = useAction();
-  const text = one.draft("staff");
+  const text = conversation.draft("staff");
   const add = async () => {
     const body = { id: uid(), text: text.value.trim() };
-    await retryStaff("POST /v1/sessions/{session}/notes", { path: { session: one.session }, body });
+    await retryStaff("POST /v1/sessions/{session}/notes", { path: { session: conversation.session }, body });
     text.value = "";
-    await one.readLateEvents();
+    await conversation.readLateEvents();
     onClose();
   };
   return (

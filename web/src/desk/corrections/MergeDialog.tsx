@@ -27,30 +27,30 @@ async function readTargets({ session, facts }: Conversation): Promise<InboxEntry
   return others.filter((_, at) => !channels[at]?.forwarded_from);
 }
 
-function label(address: string): string {
+function addressLabel(address: string): string {
   const bare = isolate(bareAddress(address));
   return isUnverified(address) ? t("merge.unverified", { address: bare }) : bare;
 }
 
 interface MergeProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
   /** The address of its customer. */
   address: string;
   onClose: () => void;
 }
 
-export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
-  const { session } = one;
+export function MergeDialog({ desk, conversation, address, onClose }: MergeProps) {
+  const { session } = conversation;
   const { busy, error, run } = useAction();
   // The dialog covers whatever arrives while it is open.
-  const after = useRef(one.lastShown);
-  const targets = useResource(() => readTargets(one), session);
+  const after = useRef(conversation.lastShown);
+  const targets = useResource(() => readTargets(conversation), session);
   const chosen = useSignal("");
   const into = chosen.value || (targets.data.value?.length === 1 && targets.data.value[0]?.session) || "";
   const channel = useResource(async () => (into ? readChannel(into) : null), into);
   const target = channel.data.value?.address;
-  const differs = !!target && label(target) !== label(address);
+  const differs = !!target && addressLabel(target) !== addressLabel(address);
   const confirmed = useSignal("");
   const merge = async () => {
     const confirm = differs ? { confirm: [address, target].map(bareAddress) } : {};
@@ -94,7 +94,7 @@ export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
             checked={confirmed.value === into}
             onChange={({ currentTarget }) => (confirmed.value = currentTarget.checked ? into : "")}
           />
-          {t("merge.confirm", { source: label(address), target: label(target) })}
+          {t("merge.confirm", { source: addressLabel(address), target: addressLabel(target) })}
         </label>
       )}
     </FormDialog>

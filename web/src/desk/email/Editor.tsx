@@ -7,16 +7,16 @@ import { tChannel } from "../../channels/index.ts";
 import { isSend } from "../../conversation/index.ts";
 import { me } from "../../staff/me.ts";
 import { request } from "../../transport/index.ts";
-import { Attached } from "../responses/Attached.tsx";
+import { AttachedFile } from "../responses/AttachedFile.tsx";
 import { Responses } from "../responses/Responses.tsx";
-import { RESPONSES, useSearch } from "../responses/search.ts";
+import { RESPONSES_ID, useSearch } from "../responses/search.ts";
 import { sendFiles } from "../sheet/reply.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
 import type { Draft } from "./draft.ts";
 import { EmailBox } from "./EmailBox.tsx";
 import { tEmail } from "./i18n.ts";
-import { emailOf, isWhole, sendWhole } from "./send.ts";
+import { emailOf, sendsWhole, sendWhole } from "./send.ts";
 import { keepUntilSent } from "./sent.ts";
 
 interface EditorProps {
@@ -55,7 +55,7 @@ export function Editor({ draft, label, channel, session = "", customer, takesFoc
             isReply={!!session}
             isSending={isBusy}
             takesFocus={() => !!takesFocus}
-            list={list.activeId ? { id: RESPONSES, row: list.activeId } : undefined}
+            list={list.activeId ? { id: RESPONSES_ID, row: list.activeId } : undefined}
             onKey={onKeyDown}
           />
         ) : (
@@ -70,14 +70,14 @@ export function Editor({ draft, label, channel, session = "", customer, takesFoc
             onKeyDown={onKeyDown}
           />
         )}
-        {channel && <Attached file={file} />}
+        {channel && <AttachedFile file={file} />}
       </div>
       {found && <Responses found={found} list={list} customer={customer} channel={null} />}
     </div>
   );
 }
 
-interface Start {
+interface StartRequest {
   route: Route<"staff">;
   session?: string;
   /** The email channel, or empty. */
@@ -89,16 +89,22 @@ interface Start {
 }
 
 /** Sends the draft, and resolves to the conversation that this starts. */
-export async function start(desk: Desk, draft: Draft, { route, session = "", channel, data, fields }: Start): Promise<string> {
+export async function startConversation(
+  desk: Desk,
+  draft: Draft,
+  { route, session = "", channel, data, fields }: StartRequest,
+): Promise<string> {
   if (draft.isEmpty && !fields.template && !fields.forward) throw tEmail("empty");
-  const whole = await isWhole(channel);
+  const whole = await sendsWhole(channel);
   const body = fields.template ? fields : { text: draft.text.value.trim(), ...fields };
   const started = (await (whole
     ? sendWhole(route, session, draft, { ...emailOf(draft, data), ...fields })
-    : request(route, { token: me.peek()?.token, path: { session }, header: draft.header(body), body }))) as { session: string };
-  const one = desk.open(started.session, "own");
-  if (channel) keepUntilSent(one, { after: 0, parts: draft.parts, scope: fields.forward ? draft.scope : undefined });
-  if (channel && !whole) void sendFiles(one, draft);
+    : request(route, { token: me.peek()?.token, path: { session }, header: draft.idempotencyHeader(body), body }))) as {
+    session: string;
+  };
+  const conversation = desk.open(started.session, "own");
+  if (channel) keepUntilSent(conversation, { after: 0, parts: draft.parts, scope: fields.forward ? draft.scope : undefined });
+  if (channel && !whole) void sendFiles(conversation, draft);
   draft.clear();
   return started.session;
 }

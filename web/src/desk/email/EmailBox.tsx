@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ChannelCapabilities } from "../../api/index.ts";
 import { isAddress } from "../../channels/email.ts";
 import { fallbackOf } from "../../channels/index.ts";
-import { Attach, type ConversationView, Held, Text } from "../../conversation/index.ts";
+import { Attach, type ConversationView, HeldFiles, Text } from "../../conversation/index.ts";
 import { safeHref } from "../../conversation/text/links.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { choices } from "../../staff/choices.ts";
@@ -14,12 +14,12 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { Button, SlashIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
-import { typedIn } from "../responses/finder.ts";
+import { slashQuery } from "../responses/finder.ts";
 import type { Draft } from "./draft.ts";
 import { tEmail } from "./i18n.ts";
 import type { Editor } from "./rich/editor.ts";
-import { Choice, Signature } from "./Signature.tsx";
-import { readSettings, settings } from "./send.ts";
+import { OptionToggle, Signature } from "./Signature.tsx";
+import { emailSettings, readSettings } from "./send.ts";
 
 import "./email.css";
 
@@ -131,8 +131,8 @@ export function EmailBox(props: EmailBoxProps) {
     if (content.value) text.value = fallbackOf(text.value, JSON.parse(content.value), TEXT_ONLY)?.text ?? text.value;
     content.value = "";
   }, [draft.content.value]);
-  const { whole, signature = "" } = settings.value[channel] ?? {};
-  const { files: listed, deleted } = draft;
+  const { whole, signature = "" } = emailSettings.value[channel] ?? {};
+  const { files: listed, deletedPictures: deleted } = draft;
   const held = listed.map((file, at) => ({ ...file, at })).filter(({ at }) => !deleted.includes(at));
   const remove = (position: number) => {
     const file = held[position];
@@ -162,7 +162,7 @@ export function EmailBox(props: EmailBoxProps) {
           <Text text={signature} markdown />
         </div>
       )}
-      <Held files={held} onRemove={remove} />
+      <HeldFiles files={held} onRemove={remove} />
       {isLinking.value && <LinkField href={editor.current?.link ?? ""} onDone={link} />}
       <fieldset class="row email-tools" aria-label={tEmail("tools")} disabled={isSending}>
         {FORMATS.map(([name, path]) => (
@@ -179,19 +179,19 @@ export function EmailBox(props: EmailBoxProps) {
             </svg>
           </Button>
         ))}
-        <Attach model={model} onFiles={add} low />
+        <Attach model={model} onFiles={add} small />
         <Button
           bare
           small
           icon={SlashIcon}
           iconLabel={tDesk("responses.open")}
           onClick={() => {
-            if (typedIn(draft.text.value) === null) draft.text.value += draft.text.value ? "\n/" : "/";
+            if (slashQuery(draft.text.value) === null) draft.text.value += draft.text.value ? "\n/" : "/";
             focus();
           }}
         />
         <span class="grow" />
-        {whole && isReply && <Choice draft={draft} name="quote" />}
+        {whole && isReply && <OptionToggle draft={draft} name="quote" />}
         {whole && <Signature draft={draft} channel={channel} signature={signature} />}
       </fieldset>
     </>

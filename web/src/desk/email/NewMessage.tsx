@@ -17,11 +17,11 @@ import { useAction } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import type { Desk } from "../state/desk.ts";
 import { Draft } from "./draft.ts";
-import { Editor, start } from "./Editor.tsx";
+import { Editor, startConversation } from "./Editor.tsx";
 import { tEmail } from "./i18n.ts";
 import { Recipients } from "./Recipients.tsx";
-import { Selection, selected } from "./Selection.tsx";
-import { explain as explainEmail } from "./send.ts";
+import { readSelection, Selection } from "./Selection.tsx";
+import { emailErrorText as explainEmail } from "./send.ts";
 
 function explain(problem: ProblemDetails, isEmail: boolean, draft: Draft): string {
   if (problem.code === "session_open") return tChannel(isEmail ? "new.openSubject" : "new.open");
@@ -57,10 +57,10 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
       nick,
       ...(form.has("template") && filledTemplate(form)),
       ...(isEmail && { subject, cc: draft.copies({}).cc }),
-      ...(forward && { forward: selected(form, forward.model.session, draft) }),
+      ...(forward && { forward: readSelection(form, forward.model.session, draft) }),
     };
     void run(async () => {
-      const session = await start(desk, draft, { route: "POST /v1/sessions", channel: mailbox, fields });
+      const session = await startConversation(desk, draft, { route: "POST /v1/sessions", channel: mailbox, fields });
       if (desk.newMessage.peek() === recipient) close();
       desk.showAssigned(session);
     });

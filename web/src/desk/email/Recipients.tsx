@@ -8,19 +8,27 @@ import { callStaff } from "../../staff/me.ts";
 import { Resource } from "../../staff/requests.ts";
 import { Button, CloseIcon, PlusIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
-import { type Draft, union } from "./draft.ts";
+import { type Draft, unionAddresses } from "./draft.ts";
 import { tEmail } from "./i18n.ts";
-import { settings } from "./send.ts";
+import { emailSettings } from "./send.ts";
 
 /** Cc and Bcc together. */
 const COPIES_MAX = 10;
 
 const mailboxes = new Resource(() => callStaff("GET /v1/channels", {}));
 
-export function ReplyRecipients({ one }: { one: Conversation }) {
-  const { data, channel } = one.facts.value;
-  const hidden = one.model.events.value.flatMap((event) => ("envelope" in event && event.envelope?.bcc) || []);
-  return <Recipients draft={one.written("all")} channel={channel} data={data} hidden={hidden} isSending={one.isSending.value} />;
+export function ReplyRecipients({ conversation }: { conversation: Conversation }) {
+  const { data, channel } = conversation.facts.value;
+  const earlierBcc = conversation.model.events.value.flatMap((event) => ("envelope" in event && event.envelope?.bcc) || []);
+  return (
+    <Recipients
+      draft={conversation.fullDraft("all")}
+      channel={channel}
+      data={data}
+      earlierBcc={earlierBcc}
+      isSending={conversation.isSending.value}
+    />
+  );
 }
 
 interface RecipientsProps {
@@ -31,24 +39,24 @@ interface RecipientsProps {
   /** The userdata of the conversation that is answered. */
   data?: Readonly<Record<string, string>>;
   /** The Bcc of its earlier emails. They are offered only as Bcc. */
-  hidden?: string[];
+  earlierBcc?: string[];
 }
 
-export function Recipients({ draft, channel, to = "", isSending, data = {}, hidden = [] }: RecipientsProps) {
+export function Recipients({ draft, channel, to = "", isSending, data = {}, earlierBcc = [] }: RecipientsProps) {
   const [cc, { bcc = [], typedCc = "", typedBcc = "" }] = [draft.cc(data), draft.options];
-  const free = COPIES_MAX - cc.length - bcc.length;
+  const remaining = COPIES_MAX - cc.length - bcc.length;
   const all = [...addressesIn(to), ...cc, ...bcc].map((address) => address.toLowerCase());
   const isMissing = (address: string) => isAddress(address) && !all.includes(address.toLowerCase());
   const writer = data[ASKED_BY] ?? "";
   const known = [writer, ...addressesIn(data[WRITTEN_TO])];
-  const wasHidden = (address: string) => hidden.some((one) => one.toLowerCase() === address.toLowerCase());
-  const others = union(addressesIn(data[REPLY_CC]), addressesIn(data[CC])).filter(
+  const wasHidden = (address: string) => earlierBcc.some((one) => one.toLowerCase() === address.toLowerCase());
+  const others = unionAddresses(addressesIn(data[REPLY_CC]), addressesIn(data[CC])).filter(
     (address) => isMissing(address) && !known.includes(address),
   );
   const suggested = others.filter((address) => !wasHidden(address));
   const onCc = (cc: string[]) => isSending || draft.change({ cc });
   const onBcc = (bcc: string[]) => isSending || draft.change({ bcc });
-  const shared = { free, isSending };
+  const shared = { remaining, isSending };
   const hasRecipients = all.length > 0;
   useEffect(() => void (hasRecipients && !mailboxes.data.peek() && mailboxes.load()), [hasRecipients]);
   const ours = mailboxes.data.value?.channels.find(
@@ -66,7 +74,7 @@ export function Recipients({ draft, channel, to = "", isSending, data = {}, hidd
         onChange={onCc}
         {...shared}
       />
-      {settings.value[channel]?.whole && (
+      {emailSettings.value[channel]?.whole && (
         <Addresses
           name="Bcc"
           label={tEmail("addBcc")}
@@ -81,7 +89,11 @@ export function Recipients({ draft, channel, to = "", isSending, data = {}, hidd
       {isMissing(writer) && (
         <p class="caution" role="status">
           {tEmail("missing", { address: isolate(writer) })}{" "}
-          <Button small disabled={free < 1} onClick={() => (wasHidden(writer) ? onBcc([...bcc, writer]) : onCc([...cc, writer]))}>
+          <Button
+            small
+            disabled={remaining < 1}
+            onClick={() => (wasHidden(writer) ? onBcc([...bcc, writer]) : onCc([...cc, writer]))}
+          >
             {tEmail(wasHidden(writer) ? "addHidden" : "add")}
           </Button>
         </p>
@@ -101,18 +113,18 @@ interface AddressesProps {
   chosen: string[];
   suggested?: string[];
   /** How many more addresses are allowed. */
-  free: number;
+  remaining: number;
   typed: string;
   isSending: boolean;
   onType: (text: string | undefined) => void;
   onChange: (addresses: string[]) => void;
 }
 
-function Addresses({ name, label, chosen, suggested = [], free, typed, isSending, onType, onChange }: AddressesProps) {
+function Addresses({ name, label, chosen, suggested = [], remaining, typed, isSending, onType, onChange }: AddressesProps) {
   const field = useRef<HTMLInputElement>(null);
   const added = (text: string) => {
-    const all = union(chosen, addressesIn(text));
-    return all.length <= chosen.length + free && all.every(isAddress) ? all : null;
+    const all = unionAddresses(chosen, addressesIn(text));
+    return all.length <= chosen.length + remaining && all.every(isAddress) ? all : null;
   };
   // Invalid text stays in the field, which then keeps the form from sending.
   useLayoutEffect(() => field.current?.setCustomValidity(typed && !added(typed) ? tChannel("email.badCc") : ""));
@@ -136,7 +148,7 @@ function Addresses({ name, label, chosen, suggested = [], free, typed, isSending
           />
         </span>
       ))}
-      {suggested.slice(0, Math.max(free, 0)).map((address) => (
+      {suggested.slice(0, Math.max(remaining, 0)).map((address) => (
         <Button key={address} bare small icon={PlusIcon} onClick={() => onChange([...chosen, address])}>
           <span class="cut">{tChannel("email.add", { address })}</span>
         </Button>

@@ -12,7 +12,7 @@ import type { Draft } from "./draft.ts";
 const tickedIn = (fields: FormData): string[] => fields.getAll("forward").map(String);
 
 /** Also stores the selection, so that undo returns it. */
-export function selected(fields: FormData, session: string, draft: Draft): Forward {
+export function readSelection(fields: FormData, session: string, draft: Draft): Forward {
   const included = tickedIn(fields);
   draft.change({ included });
   const pairs = included.map((value) => value.split(" ") as [string, string]);
@@ -46,14 +46,14 @@ export function Selection({ model, through, draft }: { model: ConversationModel;
         {offered.map(({ model: own, event, text }) => {
           const value = `${own.session} ${event.seq}`;
           const isCustomers = own.party(event.by)?.role === "customer" && sourceOf(own) === sourceOf(model);
-          const isUsual = isCustomers && (own !== model || event.seq <= opened);
+          const isPreselected = isCustomers && (own !== model || event.seq <= opened);
           return (
             <label key={value} class="option">
               <input
                 type="checkbox"
                 name="forward"
                 value={value}
-                checked={draft.options.included?.includes(value) ?? isUsual}
+                checked={draft.options.included?.includes(value) ?? isPreselected}
                 onChange={({ currentTarget: { form } }) => form && draft.change({ included: tickedIn(new FormData(form)) })}
               />
               <span class="grow">

@@ -7,9 +7,9 @@ import { useAction } from "../../staff/requests.ts";
 import { Button, EditIcon, Field } from "../../ui/index.tsx";
 import type { Draft } from "./draft.ts";
 import { tEmail } from "./i18n.ts";
-import { readSettings, settings } from "./send.ts";
+import { emailSettings, readSettings } from "./send.ts";
 
-export const Choice = ({ draft, name }: { draft: Draft; name: "quote" | "signature" }) => (
+export const OptionToggle = ({ draft, name }: { draft: Draft; name: "quote" | "signature" }) => (
   <label>
     <input
       type="checkbox"
@@ -26,12 +26,12 @@ export function Signature({ draft, channel, signature }: { draft: Draft; channel
   const save = (signature: string | null) =>
     run(async () => {
       await callStaff("PUT /v1/agents/me/signature", { body: { signature, channel } });
-      await Promise.all(Object.keys(settings.value).map(readSettings));
+      await Promise.all(Object.keys(emailSettings.value).map(readSettings));
       edited.value = null;
     });
   return (
     <>
-      {signature && <Choice draft={draft} name="signature" />}
+      {signature && <OptionToggle draft={draft} name="signature" />}
       <Button
         bare
         small

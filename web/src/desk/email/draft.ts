@@ -6,10 +6,10 @@
 import { batch, type Signal } from "@preact/signals";
 import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import { draft } from "../../conversation/index.ts";
-import { type DraftFile, filesIn, keepFile, listing, sweepFiles } from "../../staff/draftFiles.ts";
+import { type DraftFile, keepFile, parseFiles, serializeFiles, sweepFiles } from "../../staff/draftFiles.ts";
 import type { Step } from "../../staff/macros/steps.ts";
 import { type Store, uid } from "../../transport/index.ts";
-import { beside, withChoices } from "../responses/choices.ts";
+import { buildContent, withChoices } from "../responses/choices.ts";
 
 /** A picture in the text. The number counts the draft's files from 1. */
 const PICTURE = /!\[([^\]\n]*)\]\(file:(\d+)\)/g;
@@ -45,21 +45,21 @@ interface Macro {
 }
 
 /** A macro's steps stay while the draft has this share of its text. */
-const KEPT_SHARE = 1 / 3;
+const KEPT_SHARE_MIN = 1 / 3;
 
 const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, "");
 
-function isIn({ text, isDeleted }: Macro, written: string): boolean {
+function hasMacroText({ text, isDeleted }: Macro, written: string): boolean {
   const [own, all] = [lettersOf(text), lettersOf(written)];
   const found = own.match(/.{1,5}/gu)?.filter((piece) => all.includes(piece)) ?? [];
-  return found.join("").length >= own.length * (isDeleted ? 1 : KEPT_SHARE);
+  return found.join("").length >= own.length * (isDeleted ? 1 : KEPT_SHARE_MIN);
 }
 
-export const union = (one: string[] = [], other: string[] = []): string[] => [
+export const unionAddresses = (one: string[] = [], other: string[] = []): string[] => [
   ...new Map([...one, ...other].map((address) => [address.toLowerCase(), address])).values(),
 ];
 
-const renumbered = (text: string, number: (old: number) => number): string =>
+const renumberPictures = (text: string, number: (old: number) => number): string =>
   text.replace(PICTURE, (_, name, old) => (number(Number(old)) ? `![${name}](file:${number(Number(old))})` : ""));
 
 export class Draft {
@@ -74,42 +74,42 @@ export class Draft {
   readonly quote: Signal<string>;
   /** The idempotency key of the last Send, followed by what it sent. */
   private readonly attempt: Signal<string>;
-  private readonly listed: Signal<string>;
-  private readonly chosen: Signal<string>;
-  private readonly armed: Signal<string>;
+  private readonly filesJson: Signal<string>;
+  private readonly optionsJson: Signal<string>;
+  private readonly macroJson: Signal<string>;
   /** In the order of `parts`. A note has only text and files. */
-  private readonly all: Signal<string>[];
+  private readonly partSignals: Signal<string>[];
 
   constructor(store: Store, scope: string, audience = "all") {
     const part = (name: string) => draft(store, `${scope}.${name}`);
     this.scope = scope;
     this.text = part(audience);
-    this.listed = part(`files.${audience}`);
+    this.filesJson = part(`files.${audience}`);
     this.file = part("file");
     this.content = part("content");
-    this.chosen = part("email");
+    this.optionsJson = part("email");
     this.attempt = part("attempt");
     this.choices = part("choices");
     this.quote = part("quote");
-    this.armed = part("steps");
-    const ofReply = [this.file, this.chosen, this.content, this.choices, this.quote, this.armed];
-    this.all = [this.text, this.listed, ...(audience === "all" ? ofReply : [])];
+    this.macroJson = part("steps");
+    const ofReply = [this.file, this.optionsJson, this.content, this.choices, this.quote, this.macroJson];
+    this.partSignals = [this.text, this.filesJson, ...(audience === "all" ? ofReply : [])];
   }
 
   get files(): DraftFile[] {
-    return filesIn(this.listed.value);
+    return parseFiles(this.filesJson.value);
   }
 
   get options(): Options {
-    return JSON.parse(this.chosen.value || "{}");
+    return JSON.parse(this.optionsJson.value || "{}");
   }
 
   get parts(): string[] {
-    return this.all.map(({ value }) => value);
+    return this.partSignals.map(({ value }) => value);
   }
 
   get isEmpty(): boolean {
-    return !this.text.value.trim() && !this.file.value && this.files.length === this.deleted.length;
+    return !this.text.value.trim() && !this.file.value && this.files.length === this.deletedPictures.length;
   }
 
   /** `data` is the userdata of the conversation that it answers. */
@@ -120,12 +120,12 @@ export class Draft {
   /** The Cc and Bcc that Send submits. */
   copies(data: Readonly<Record<string, string>>): { cc: string[]; bcc: string[] } {
     const { bcc, typedCc, typedBcc } = this.options;
-    return { cc: union(this.cc(data), addressesIn(typedCc)), bcc: union(bcc, addressesIn(typedBcc)) };
+    return { cc: unionAddresses(this.cc(data), addressesIn(typedCc)), bcc: unionAddresses(bcc, addressesIn(typedBcc)) };
   }
 
   /** The fields of a chat message. */
   get message() {
-    const [content, quote] = [beside(this.content.value, this.choices.value), Number(this.quote.value)];
+    const [content, quote] = [buildContent(this.content.value, this.choices.value), Number(this.quote.value)];
     return {
       text: withChoices(this.text.value.trimEnd(), content),
       ...(content && { content }),
@@ -135,17 +135,17 @@ export class Draft {
 
   /** The latest macro, even if its text is gone. */
   get macro(): Macro {
-    return JSON.parse(this.armed.value || '{"steps":[],"text":""}');
+    return JSON.parse(this.macroJson.value || '{"steps":[],"text":""}');
   }
 
   /** The steps that Send takes. They come and go with their text. */
   get steps(): Step[] {
     const { macro } = this;
-    return macro.steps.length && isIn(macro, this.text.value) ? macro.steps : [];
+    return macro.steps.length && hasMacroText(macro, this.text.value) ? macro.steps : [];
   }
 
   setMacro(macro: Macro): void {
-    this.armed.value = macro.steps.length ? JSON.stringify(macro) : "";
+    this.macroJson.value = macro.steps.length ? JSON.stringify(macro) : "";
   }
 
   /** Must follow each change of the text, so that another text that resembles the macro's does not get its steps. */
@@ -154,7 +154,7 @@ export class Draft {
   }
 
   /** The key of a Send whose outcome is unknown or negative, if the draft has not changed since. */
-  keyOf(fields: unknown = null): string {
+  pendingKey(fields: unknown = null): string {
     const [key = "", sent] = this.attempt.value.split("\n");
     return sent === this.submitted(fields) ? key : "";
   }
@@ -164,50 +164,50 @@ export class Draft {
   }
 
   /** The key outlasts a reload, so that a retry makes no second message. */
-  header(fields: unknown = null): { "Idempotency-Key": string } {
-    const key = this.keyOf(fields) || uid();
+  idempotencyHeader(fields: unknown = null): { "Idempotency-Key": string } {
+    const key = this.pendingKey(fields) || uid();
     this.attempt.value = `${key}\n${this.submitted(fields)}`;
     return { "Idempotency-Key": key };
   }
 
   change(options: Options): void {
-    this.chosen.value = JSON.stringify({ ...this.options, ...options }).replace(/^{}$/, "");
+    this.optionsJson.value = JSON.stringify({ ...this.options, ...options }).replace(/^{}$/, "");
   }
 
   addFiles(files: File[], isInline?: (file: File) => boolean): DraftFile[] {
     const added = files.map((file) => ({ ...keepFile(file), ...(isInline?.(file) && { isInline: true }) }));
-    this.listed.value = listing([...this.files, ...added]);
+    this.filesJson.value = serializeFiles([...this.files, ...added]);
     return added;
   }
 
   /** The indexes of the pasted pictures that the text no longer shows. They stay until Send, so that redo works. */
-  get deleted(): number[] {
+  get deletedPictures(): number[] {
     const shown = [...this.text.value.matchAll(PICTURE)].map(([, , number]) => Number(number) - 1);
     return this.files.flatMap(({ isInline }, at) => (isInline && !shown.includes(at) ? at : []));
   }
 
   dropDeleted(): void {
-    for (const at of this.deleted.reverse()) this.removeFile(at);
+    for (const at of this.deletedPictures.reverse()) this.removeFile(at);
   }
 
   removeFile(index: number): void {
     batch(() => {
-      this.listed.value = listing(this.files.filter((_, at) => at !== index));
-      this.text.value = renumbered(this.text.value, (old) => (old === index + 1 ? 0 : old > index ? old - 1 : old));
+      this.filesJson.value = serializeFiles(this.files.filter((_, at) => at !== index));
+      this.text.value = renumberPictures(this.text.value, (old) => (old === index + 1 ? 0 : old > index ? old - 1 : old));
     });
     void sweepFiles();
   }
 
   takeFiles(): DraftFile[] {
     const { files } = this;
-    this.listed.value = "";
+    this.filesJson.value = "";
     return files;
   }
 
   clear(): void {
     batch(() => {
-      for (const part of this.all) part.value = "";
-      if (this.all.includes(this.chosen)) this.attempt.value = "";
+      for (const part of this.partSignals) part.value = "";
+      if (this.partSignals.includes(this.optionsJson)) this.attempt.value = "";
     });
   }
 
@@ -215,30 +215,30 @@ export class Draft {
   append(later: Draft): void {
     batch(() => {
       this.text.value = [this.text.value, later.text.value].filter(Boolean).join("\n");
-      this.listed.value = listing([...this.files, ...later.files]);
+      this.filesJson.value = serializeFiles([...this.files, ...later.files]);
       later.clear();
     });
   }
 
   /** Puts earlier `parts` above whatever has been written since. */
   restore([text = "", listed = "", file = "", chosen = "", ...rest]: string[]): void {
-    const [files, later] = [filesIn(listed), this.options];
+    const [files, later] = [parseFiles(listed), this.options];
     const earlier: Options = JSON.parse(chosen || "{}");
     const typed = (key: "typedCc" | "typedBcc") => ({
       [key]: [earlier[key], later[key]].filter(Boolean).join(", ") || undefined,
     });
     batch(() => {
-      this.text.value = [text, renumbered(this.text.value, (old) => old + files.length)].filter(Boolean).join("\n");
-      this.listed.value = listing([...files, ...this.files]);
+      this.text.value = [text, renumberPictures(this.text.value, (old) => old + files.length)].filter(Boolean).join("\n");
+      this.filesJson.value = serializeFiles([...files, ...this.files]);
       this.file.value ||= file;
       this.change({
         ...earlier,
-        ...(later.cc && chosen && { cc: union(earlier.cc ?? earlier.firstCc, later.cc) }),
-        ...(later.bcc && { bcc: union(earlier.bcc, later.bcc) }),
+        ...(later.cc && chosen && { cc: unionAddresses(earlier.cc ?? earlier.firstCc, later.cc) }),
+        ...(later.bcc && { bcc: unionAddresses(earlier.bcc, later.bcc) }),
         ...typed("typedCc"),
         ...typed("typedBcc"),
       });
-      for (const [at, part] of this.all.slice(4).entries()) part.value = rest[at] || part.value;
+      for (const [at, part] of this.partSignals.slice(4).entries()) part.value = rest[at] || part.value;
     });
   }
 }

@@ -12,7 +12,7 @@ import { callStaff, me } from "../../staff/me.ts";
 import { problemText } from "../../staff/requests.ts";
 import { Problem, request, withRetry } from "../../transport/index.ts";
 import { tDesk } from "../i18n.ts";
-import { attached } from "../responses/Attached.tsx";
+import { parseAttachment } from "../responses/AttachedFile.tsx";
 import { fieldsOf } from "../responses/steps.ts";
 import type { Reply } from "../sheet/reply.ts";
 import type { Conversation } from "../state/conversation.ts";
@@ -20,30 +20,30 @@ import type { Draft } from "./draft.ts";
 import { finishReply } from "./sent.ts";
 
 /** Automatic retries of a request whose outcome is unknown. */
-const RETRIES = 2;
+const RETRIES_MAX = 2;
 /** A request fails after this time without progress. It includes the virus scan. */
 const TIMEOUT_MS = 120_000;
 
 /** The statuses which show that no attempt was stored. */
-const REJECTED = [409, 413, 415, 422];
+const NOT_STORED_STATUSES = [409, 413, 415, 422];
 
 /** The server does not format a text with more markers. */
 const MARKUP_MAX = 1000;
 
 /** By channel. */
-export const settings = signal<Record<string, EmailChannel>>({});
+export const emailSettings = signal<Record<string, EmailChannel>>({});
 
 export async function readSettings(channel: string): Promise<EmailChannel> {
   const read = await callStaff("GET /v1/channels/{name}/email", { path: { name: channel } });
-  settings.value = { ...settings.value, [channel]: read };
+  emailSettings.value = { ...emailSettings.value, [channel]: read };
   return read;
 }
 
-export const isWhole = async (channel: string): Promise<boolean> =>
-  !!channel && !!(channel in settings.value ? settings.value[channel] : await readSettings(channel))?.whole;
+export const sendsWhole = async (channel: string): Promise<boolean> =>
+  !!channel && !!(channel in emailSettings.value ? emailSettings.value[channel] : await readSettings(channel))?.whole;
 
-export const guardOf = (one: Conversation, after: number) =>
-  one.facts.peek().inbox ? { unless_answered: true, after } : undefined;
+export const guardOf = (conversation: Conversation, after: number) =>
+  conversation.facts.peek().inbox ? { unless_answered: true, after } : undefined;
 
 /** `data` is the userdata of the conversation that it answers. */
 export function emailOf(draft: Draft, data: Readonly<Record<string, string>> = {}): WholeEmail {
@@ -60,7 +60,7 @@ export async function sendWhole<T>(
   fields: WholeEmail,
   part = "email",
 ): Promise<T> {
-  const response = draft.file.value ? attached(draft.file.value)[0] : undefined;
+  const response = draft.file.value ? parseAttachment(draft.file.value)[0] : undefined;
   const form = new FormData();
   form.append(part, JSON.stringify({ response, ...fields }));
   for (const listed of draft.files) {
@@ -70,7 +70,7 @@ export async function sendWhole<T>(
   }
   const options = {
     path: { session },
-    header: draft.header(),
+    header: draft.idempotencyHeader(),
     file: form as unknown as Blob,
     timeoutMs: TIMEOUT_MS,
     onProgress() {},
@@ -80,7 +80,7 @@ export async function sendWhole<T>(
     () => request(route, { ...options, token: me.peek()?.token }) as Promise<T>,
     (problem) => {
       if (problem.code === "no_file_store" || problem.status === 429) throw problem;
-      if (retries++ >= RETRIES) throw tChannel("unconfirmed");
+      if (retries++ >= RETRIES_MAX) throw tChannel("unconfirmed");
     },
   );
 }
@@ -90,30 +90,34 @@ export const replyErrorText = (problem: ProblemDetails): string =>
   problem.code === "unread_messages" ? tStaff("refused.unreadReply") : staffErrorText(problem);
 
 /** Names the file or field that the server rejected. */
-export function explain(problem: ProblemDetails, { files }: Draft): string {
+export function emailErrorText(problem: ProblemDetails, { files }: Draft): string {
   const file = files[Number(problem.field?.match(/^file\.(\d+)$/)?.[1]) - 1];
   if (file) return `${isolate(file.name)}: ${staffErrorText({ ...problem, field: "text" })}`;
   return problem.status === 422 && /^b?cc$/.test(problem.field ?? "") ? tChannel("email.badCc") : replyErrorText(problem);
 }
 
 /** Resolves to whether the server has stored the reply, or to null if it must be sent in parts. Until then, the draft stays. */
-export async function sendWholeReply(one: Conversation, { after, channel }: Reply, steps: Step[]): Promise<boolean | null> {
-  const [draft, isEmail] = [one.written("all"), channel?.kind === "email"];
+export async function sendWholeReply(
+  conversation: Conversation,
+  { after, channel }: Reply,
+  steps: Step[],
+): Promise<boolean | null> {
+  const [draft, isEmail] = [conversation.fullDraft("all"), channel?.kind === "email"];
   try {
-    if (isEmail && !(await isWhole(one.facts.value.channel))) return null;
-    const own = isEmail ? emailOf(draft, one.facts.value.data) : draft.message;
-    const fields = { ...own, after, ...guardOf(one, after), ...fieldsOf(steps) };
+    if (isEmail && !(await sendsWhole(conversation.facts.value.channel))) return null;
+    const own = isEmail ? emailOf(draft, conversation.facts.value.data) : draft.message;
+    const fields = { ...own, after, ...guardOf(conversation, after), ...fieldsOf(steps) };
     const route = "POST /v1/sessions/{session}/messages";
-    const { seq } = await sendWhole<Written>(route, one.session, draft, fields, isEmail ? "email" : "message");
-    finishReply(one, seq, isEmail && !draft.isEmpty);
+    const { seq } = await sendWhole<Written>(route, conversation.session, draft, fields, isEmail ? "email" : "message");
+    finishReply(conversation, seq, isEmail && !draft.isEmpty);
     return true;
   } catch (problem) {
     const { code, status = 0 } = problem instanceof Problem ? problem : {};
     if (code === "level_too_low") return null;
-    one.trouble.value = problemText(problem, (details) => explain(details, draft));
+    conversation.sendError.value = problemText(problem, (details) => emailErrorText(details, draft));
     // The agent now knows of the message that held the reply back, so the next Send succeeds.
-    if (status === 409) one.draft("began").value = "";
-    if (REJECTED.includes(status) && code !== "message_id_reused") one.draft("attempt").value = "";
+    if (status === 409) conversation.draft("began").value = "";
+    if (NOT_STORED_STATUSES.includes(status) && code !== "message_id_reused") conversation.draft("attempt").value = "";
     return false;
   }
 }

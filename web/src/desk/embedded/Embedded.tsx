@@ -3,13 +3,13 @@
 import { signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { AsOf } from "../../staff/Frame.tsx";
-import { isCurrent, keepTime } from "../../staff/time.ts";
+import { isCurrent, startClock } from "../../staff/time.ts";
 import { NewMessage } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Offer } from "../list/Offer.tsx";
-import { Sheet } from "../sheet/Sheet.tsx";
-import { Trouble } from "../sheet/Trouble.tsx";
-import { Side } from "../side/Side.tsx";
+import { ConversationPane } from "../sheet/ConversationPane.tsx";
+import { ErrorToast } from "../sheet/ErrorToast.tsx";
+import { SidePanel } from "../side/SidePanel.tsx";
 import type { Desk } from "../state/desk.ts";
 
 import "./embedded.css";
@@ -21,7 +21,7 @@ export const embeddedSession = signal(readAddress());
 addEventListener("hashchange", () => (embeddedSession.value = readAddress()));
 
 export function Embedded({ desk, session }: { desk: Desk; session: string }) {
-  useEffect(() => keepTime(() => desk.socket.lastReceivedAt), [desk]);
+  useEffect(() => startClock(() => desk.socket.lastReceivedAt), [desk]);
   const isPanelOpen = useSignal(false);
   const { value: conversation } = desk.current;
   const offer = desk.offers.value.find((offered) => offered.session === session);
@@ -30,8 +30,13 @@ export function Embedded({ desk, session }: { desk: Desk; session: string }) {
       <main>
         {conversation && !offer ? (
           <div class="panel" data-phase={conversation.facts.value.phase} data-session={session}>
-            <Sheet desk={desk} one={conversation} onPerson={() => (isPanelOpen.value = !isPanelOpen.value)} />
-            <Side desk={desk} one={conversation} isOpen={isPanelOpen.value} onClose={() => (isPanelOpen.value = false)} />
+            <ConversationPane desk={desk} conversation={conversation} onPerson={() => (isPanelOpen.value = !isPanelOpen.value)} />
+            <SidePanel
+              desk={desk}
+              conversation={conversation}
+              isOpen={isPanelOpen.value}
+              onClose={() => (isPanelOpen.value = false)}
+            />
           </div>
         ) : (
           <section class="sheet wide" aria-label={tDesk("empty.title")}>
@@ -46,7 +51,7 @@ export function Embedded({ desk, session }: { desk: Desk; session: string }) {
             </div>
           </section>
         )}
-        <Trouble desk={desk} />
+        <ErrorToast desk={desk} />
       </main>
       {desk.newMessage.value && <NewMessage desk={desk} recipient={desk.newMessage.value} />}
       <footer class={`status ${isCurrent.value ? "" : "lost"}`}>

@@ -9,9 +9,9 @@ import { callStaff } from "../../staff/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import type { Draft } from "../email/draft.ts";
-import { Editor, start } from "../email/Editor.tsx";
+import { Editor, startConversation } from "../email/Editor.tsx";
 import { Recipients } from "../email/Recipients.tsx";
-import { explain as explainEmail, settings } from "../email/send.ts";
+import { emailSettings, emailErrorText as explainEmail } from "../email/send.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -30,7 +30,7 @@ function describeReach({ via, obstacle }: FollowUpReach): string {
 
 interface ReplyProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
   /** Absent while it is loading, and once the entry is resolved. */
   reach: FollowUpReach | undefined;
   /** Why it is listed. */
@@ -41,10 +41,10 @@ interface ReplyProps {
   onClose: () => void;
 }
 
-export function Reply({ desk, one, reach, title, problem, isReopening, onClose }: ReplyProps) {
-  const { session, model } = one;
+export function Reply({ desk, conversation, reach, title, problem, isReopening, onClose }: ReplyProps) {
+  const { session, model } = conversation;
   // What was being written when a colleague completed the conversation is still there.
-  const draft = one.written("all");
+  const draft = conversation.fullDraft("all");
   const status = problem ? explain(problem, draft) : "";
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => {
@@ -52,18 +52,18 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
       form.current?.querySelector<HTMLElement>(reach?.via === "channel" ? "textarea" : "textarea, select, button")?.focus();
   }, []);
   const { busy, error, run } = useAction((details) => explain(details, draft));
-  const { channel, data } = one.facts.value;
+  const { channel, data } = conversation.facts.value;
   const mailbox = reach?.via === "channel" && channelOf(channel)?.kind === "email" ? channel : "";
   const details = useSessionChannel(model);
   // The routes take Cc only with a whole email.
-  const hasCc = settings.value[mailbox]?.whole;
+  const hasCc = emailSettings.value[mailbox]?.whole;
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     const fields = form.has("template") ? filledTemplate(form) : {};
     void run(async () => {
       const route = isReopening ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply";
-      desk.showAssigned(await start(desk, draft, { route, session, channel: mailbox, data, fields }), session);
+      desk.showAssigned(await startConversation(desk, draft, { route, session, channel: mailbox, data, fields }), session);
     });
   };
   const dismiss = async () => {
@@ -84,7 +84,7 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
           label={tDesk("followUp.text")}
           channel={mailbox}
           session={session}
-          customer={one.name}
+          customer={conversation.name}
           takesFocus={isReopening}
           isBusy={busy.value}
         >

@@ -4,19 +4,19 @@ import { useSignal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
-import { asked } from "../../staff/address.ts";
-import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
+import { urlQuery } from "../../staff/address.ts";
+import { availableTags, choices, dispositionTitle, serviceOf, tagTitle } from "../../staff/choices.ts";
 import { awayText, useAvailability } from "../../staff/colleagues.tsx";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff } from "../../staff/index.ts";
-import { Choose, meant } from "../../staff/parts/Choose.tsx";
+import { Combobox, exactMatch } from "../../staff/parts/Combobox.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, CloseIcon, Field, WarningIcon } from "../../ui/index.tsx";
 import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { addTag, assign, close, markSpam, onCurrent, seqAt, take, undo } from "./actions.ts";
+import { addTag, assign, close, markSpam, seqAt, take, undo, withCurrentEntry } from "./actions.ts";
 import type { Action, Bulk } from "./bulk.ts";
 import { isFiltered, isQueuedChat } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
@@ -33,7 +33,7 @@ interface ActionProps {
 type DialogProps = ActionProps & { onClose: () => void };
 
 const KEEP_HOURS = [1, 4, 24];
-const SUCCESSES_SHOWN = 100;
+const SUCCESSES_SHOWN_MAX = 100;
 const HOUR_MS = 3_600_000;
 
 type BulkDialog = ComponentType<DialogProps & RunDialogProps>;
@@ -66,7 +66,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
     // The view publishes its rows when it renders them.
     await new Promise((rendered) => setTimeout(rendered));
     // The agent's live chats are above every view and ignore its filters, so they belong only to an unfiltered Mine.
-    const hasLive = view.value === "mine" && !isFiltered(asked.value);
+    const hasLive = view.value === "mine" && !isFiltered(urlQuery.value);
     const sessions = desk.lists.listed.value.map(({ session }) => session).filter((one) => hasLive || !desk.isActive(one));
     if (bulk.selected.value.length > 0) bulk.select(sessions, true);
     isReading.value = false;
@@ -75,7 +75,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
   const [open, setOpen] = useState<{ Dialog: BulkDialog; entries: InboxEntry[] } | null>(null);
   const run = async (action: Action) => {
     setOpen(null);
-    await bulk.run(open?.entries ?? entries, view.peek() === "all" ? onCurrent(action) : action);
+    await bulk.run(open?.entries ?? entries, view.peek() === "all" ? withCurrentEntry(action) : action);
     desk.lists.refresh();
   };
   const start = async (rows: readonly InboxEntry[], plan: Plan) => {
@@ -155,9 +155,9 @@ function BulkActions({
 
 function AssignDialog({ entries, onRun, onClose }: DialogProps) {
   const text = useSignal("");
-  const empty = useAvailability(text.value);
+  const emptyText = useAvailability(text.value);
   const targets = transferTargets(choices.value);
-  const target = meant(targets, text.value);
+  const target = exactMatch(targets, text.value);
   const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);
   const routed = entries.filter(({ inbox }) => !inbox);
   const count = routed.filter(({ status }) => status !== "parked").length;
@@ -172,10 +172,10 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
       onSubmit={() => target && onRun(assign(target, hours * HOUR_MS))}
       onClose={onClose}
     >
-      <Choose
+      <Combobox
         name="target"
         label={tDesk("transfer.to")}
-        empty={empty}
+        emptyText={emptyText}
         choices={targets}
         text={text.value}
         onText={(next) => (text.value = next)}
@@ -232,7 +232,7 @@ function CloseDialog({ entries, onRun, onClose }: DialogProps) {
           name="disposition"
           label={tDesk("finish.result")}
           emptyLabel={t("close.none")}
-          choices={common.map((code) => ({ value: code, label: resultName(code) }))}
+          choices={common.map((code) => ({ value: code, label: dispositionTitle(code) }))}
         />
       )}
     </FormDialog>
@@ -277,7 +277,7 @@ function Results({ bulk, onStop, onChange }: { bulk: Bulk; onStop: () => void; o
         />
       </div>
       <ul>
-        {[...failed, ...done.slice(0, SUCCESSES_SHOWN)].map(({ entry: { session, nick }, isDone, text }) => (
+        {[...failed, ...done.slice(0, SUCCESSES_SHOWN_MAX)].map(({ entry: { session, nick }, isDone, text }) => (
           <li key={session} class={isDone ? "" : "failed"}>
             {isDone ? <CheckIcon /> : <WarningIcon />}
             <span>

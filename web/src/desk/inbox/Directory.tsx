@@ -14,16 +14,16 @@ import { readContacts } from "./browse.ts";
 import { tInbox as t } from "./i18n.ts";
 import { Pager } from "./Pager.tsx";
 
-const PER_REQUEST = 250;
+const CONTACTS_PER_REQUEST = 250;
 const PAGE_CONTACTS = 100;
 /** The server's limit for a search. */
 const FOUND_MAX = 50;
 const KINDS = ["email", "phone", "customer"] as const;
 
 /** The contact whose dialog is open. It may be edited there, so the lists follow this signal. */
-type Opened = { opened: Signal<ContactSummary | null> };
+type OpenedProps = { opened: Signal<ContactSummary | null> };
 
-export function Directory({ opened }: Opened) {
+export function Directory({ opened }: OpenedProps) {
   const text = useSignal("");
   const isSearch = text.value.trim().length >= MIN_CHARS;
   return (
@@ -43,9 +43,9 @@ export function Directory({ opened }: Opened) {
         </label>
       </header>
       {isSearch ? (
-        <Found text={text.value} opened={opened} />
+        <SearchResults text={text.value} opened={opened} />
       ) : isSupervisor.value ? (
-        <All opened={opened} />
+        <AllContacts opened={opened} />
       ) : (
         <Contacts contacts={[]} status={t("contacts.type")} opened={opened} />
       )}
@@ -53,7 +53,7 @@ export function Directory({ opened }: Opened) {
   );
 }
 
-function Found({ text, opened }: Opened & { text: string }) {
+function SearchResults({ text, opened }: OpenedProps & { text: string }) {
   const { contacts, error, isDone } = useContactSearch(text, opened.value);
   if (error) return <ErrorLine text={error} />;
   const count = contacts.length;
@@ -63,13 +63,13 @@ function Found({ text, opened }: Opened & { text: string }) {
 
 function readPage(from: string) {
   const { compare } = new Intl.Collator(language.peek(), { numeric: true });
-  const read = (cursor: string) => callStaff("GET /v1/contacts/directory", { query: { cursor, limit: PER_REQUEST } });
+  const read = (cursor: string) => callStaff("GET /v1/contacts/directory", { query: { cursor, limit: CONTACTS_PER_REQUEST } });
   return readContacts(from, PAGE_CONTACTS, read, (a, b) => compare(nameOf(a), nameOf(b)));
 }
 
 const nameOf = (contact: ContactSummary): string => contact.attributes?.["name"] ?? contactName(contact);
 
-function All({ opened }: Opened) {
+function AllContacts({ opened }: OpenedProps) {
   const cursors = useSignal<string[]>([]);
   const cursor = cursors.value.at(-1) ?? "";
   /** The starts of the pages of a directory that was read as a whole. */
@@ -98,7 +98,7 @@ function All({ opened }: Opened) {
   );
 }
 
-function Contacts({ contacts, status, opened }: Opened & { contacts: readonly ContactSummary[]; status: string }) {
+function Contacts({ contacts, status, opened }: OpenedProps & { contacts: readonly ContactSummary[]; status: string }) {
   return (
     <div class="list-rows">
       <p role="status">{status}</p>

@@ -18,13 +18,22 @@ import { clock, type Store } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import { duePresets, localInputValue, MAX_AHEAD_MS } from "../parking/presets.ts";
-import { FileName } from "../responses/Attached.tsx";
+import { FileName } from "../responses/AttachedFile.tsx";
 import { withChoices } from "../responses/choices.ts";
 import { LanguageSelect } from "../side/Language.tsx";
 import { LANGUAGE_GUESS } from "../state/customer.ts";
 import { failureText } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
-import { canReply, canSnooze, languageOf, type Plan, type Recipient, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
+import {
+  canReply,
+  canSnooze,
+  languageOf,
+  type Plan,
+  type Recipient,
+  RUN_ENTRIES_MAX,
+  renderResponse,
+  TYPED_KEY,
+} from "./runs.ts";
 
 import "../parking/parking.css";
 
@@ -36,7 +45,7 @@ export interface RunDialogProps {
 }
 
 /** The conversations that a run takes, a note about the others, and those that its results name as skipped. */
-function split(
+function splitRunnable(
   selected: readonly InboxEntry[],
   isRunnable: (entry: InboxEntry) => boolean,
 ): [InboxEntry[], string, InboxEntry[]] {
@@ -72,7 +81,7 @@ const titleOf = ({ language, count }: Audience): string =>
   t("reply.audience", { language: language ? languageName(language) : t("reply.unknown"), count });
 
 export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDialogProps) {
-  const [replyable, note, skipped] = split(selected, canReply);
+  const [replyable, note, skipped] = splitRunnable(selected, canReply);
   /** The languages that the agent has corrected, by conversation. */
   const corrected = useSignal<Record<string, string>>({});
   const entries = replyable.map((entry): Recipient => ({ ...entry, chosen: corrected.value[entry.session] ?? "" }));
@@ -82,9 +91,9 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
   const chosen = useSignal("");
   const { value: name } = chosen;
   // What was typed stays until everybody has it, so a failure can be tried again.
-  const typed = useSignal(tab.get<Record<string, string>>(TYPED) ?? {});
+  const typed = useSignal(tab.get<Record<string, string>>(TYPED_KEY) ?? {});
   const preview = useResource(
-    async () => (name ? Promise.all(audiences.map(({ first }) => render(first, name))).catch(failureText) : null),
+    async () => (name ? Promise.all(audiences.map(({ first }) => renderResponse(first, name))).catch(failureText) : null),
     `${name} ${JSON.stringify(corrected.value)}`,
   ).data.value;
   const rendered = Array.isArray(preview) ? preview : null;
@@ -120,7 +129,7 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
                 value={typed.value[audience.language] ?? ""}
                 onInput={({ currentTarget }) => {
                   typed.value = { ...typed.value, [audience.language]: currentTarget.value };
-                  tab.set(TYPED, typed.value);
+                  tab.set(TYPED_KEY, typed.value);
                 }}
               />
             ),
@@ -128,7 +137,10 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
           {steps.length > 0 && <p>{`${tMacro("macro.also")} ${steps.map(stepLabel).join(" · ")}`}</p>}
         </div>
       </div>
-      <Guesses entries={entries} onChoose={(session, code) => (corrected.value = { ...corrected.value, [session]: code })} />
+      <LanguageGuesses
+        entries={entries}
+        onChoose={(session, code) => (corrected.value = { ...corrected.value, [session]: code })}
+      />
       {services.length > 1 && <p>{t("reply.services", { services: services.join(", ") })}</p>}
       {note && <p class="soft">{note}</p>}
     </FormDialog>
@@ -136,7 +148,13 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
 }
 
 /** The customers whose text did not decide their language. */
-function Guesses({ entries, onChoose }: { entries: readonly Recipient[]; onChoose: (session: string, code: string) => void }) {
+function LanguageGuesses({
+  entries,
+  onChoose,
+}: {
+  entries: readonly Recipient[];
+  onChoose: (session: string, code: string) => void;
+}) {
   const read = () => Promise.all(entries.map(({ session }) => loadOpening(session, () => true)));
   const openings = useResource(read, "").data.value;
   const rows = entries.flatMap((entry, at) => {
@@ -155,7 +173,7 @@ function Guesses({ entries, onChoose }: { entries: readonly Recipient[]; onChoos
           </span>
           <LanguageSelect
             label={customerName(entry.nick, entry.session)}
-            none={entry.language ? "" : t("reply.unknown")}
+            emptyLabel={entry.language ? "" : t("reply.unknown")}
             chosen={languageOf(entry)}
             onChoose={(code) => onChoose(entry.session, code)}
           />
@@ -233,7 +251,7 @@ function Preview({ audience, response, isOnly }: PreviewProps) {
 }
 
 export function SnoozeDialog({ entries: selected, onStart, onClose }: RunDialogProps) {
-  const [entries, note, skipped] = split(selected, canSnooze);
+  const [entries, note, skipped] = splitRunnable(selected, canSnooze);
   const opened = useMemo(() => clock.now(), []);
   const presets = duePresets(opened);
   const due = useSignal(localInputValue(presets[0] ?? opened));

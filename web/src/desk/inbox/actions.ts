@@ -124,7 +124,7 @@ export async function unsnooze({ session }: InboxEntry, seq: number): Promise<vo
 }
 
 /** A search result lacks the current state of its conversation. */
-export const onCurrent =
+export const withCurrentEntry =
   (action: Action): Action =>
   async ({ session, seq }, selectedAt) =>
     action({ ...(await callStaff("GET /v1/inbox/{session}", { path: { session } })), seq }, selectedAt);

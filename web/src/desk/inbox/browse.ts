@@ -3,10 +3,10 @@
 import type { ContactPage, ContactSummary } from "../../api/index.ts";
 
 /** A directory of about this many pages is read as a whole. A step reads at most twice as many. */
-const WHOLE_PAGES = 20;
+const FULL_READ_PAGES = 20;
 
 /** Ids are spread evenly, so a cursor shows the share of the directory that precedes it. */
-const share = (cursor: string): number => Number.parseInt(cursor.slice(0, 4), 16) / 0x10000;
+const cursorFraction = (cursor: string): number => Number.parseInt(cursor.slice(0, 4), 16) / 0x10000;
 
 /** All contacts in the order of `compare` if they are few enough. Otherwise the next `wanted` or more, unsorted. */
 export async function readContacts(
@@ -17,8 +17,8 @@ export async function readContacts(
 ): Promise<ContactPage> {
   let page = await read(from);
   const contacts: ContactSummary[] = [...page.contacts];
-  const isWhole = !from && share(page.cursor ?? "ffff") * WHOLE_PAGES >= 1;
-  for (let count = 1; page.cursor && count < 2 * WHOLE_PAGES && (isWhole || contacts.length < wanted); count += 1) {
+  const isWhole = !from && cursorFraction(page.cursor ?? "ffff") * FULL_READ_PAGES >= 1;
+  for (let count = 1; page.cursor && count < 2 * FULL_READ_PAGES && (isWhole || contacts.length < wanted); count += 1) {
     page = await read(page.cursor);
     contacts.push(...page.contacts);
   }

@@ -8,10 +8,10 @@ import { clock } from "../../transport/index.ts";
 import { tInbox as t } from "./i18n.ts";
 
 /** Resolves to the text of its result. */
-export type Action = (entry: InboxEntry, selectedAt: number) => Promise<string | Undoable>;
+export type Action = (entry: InboxEntry, selectedAt: number) => Promise<string | UndoableResult>;
 
 /** A result that can still be undone. */
-interface Undoable {
+interface UndoableResult {
   text: string;
   /** By default, a completion is taken back. */
   undo?: Action;
@@ -31,14 +31,14 @@ function explain(problem: ProblemDetails): string {
 export const failureText = (problem: unknown): string =>
   problem instanceof Skipped ? problem.message : problemText(problem, explain);
 
-interface Result extends Undoable {
+interface Result extends UndoableResult {
   entry: InboxEntry;
   isDone: boolean;
   isUndoable?: boolean;
 }
 
 /** An undo races the close of each conversation. */
-const UNDONE_AT_ONCE = 4;
+const UNDO_CONCURRENCY = 4;
 
 /** The selection, and the results of the last action on it. */
 export class Bulk {
@@ -55,7 +55,7 @@ export class Bulk {
 
   private running: Promise<unknown> = Promise.resolve();
   /** When each row was selected, and its `seq` then. A list may reload meanwhile, and nobody reads such a row again. */
-  private readonly seen = new Map<string, { at: number; seq: number }>();
+  private readonly selectionMarks = new Map<string, { at: number; seq: number }>();
   private readonly rows: () => readonly InboxEntry[];
 
   constructor(rows: () => readonly InboxEntry[]) {
@@ -77,10 +77,10 @@ export class Bulk {
     const at = clock.now();
     if (before.size === 0) {
       this.startedAt = at;
-      this.seen.clear();
+      this.selectionMarks.clear();
     }
     for (const { session, seq } of this.rows())
-      if (changed.has(session) && !before.has(session)) this.seen.set(session, { at, seq });
+      if (changed.has(session) && !before.has(session)) this.selectionMarks.set(session, { at, seq });
     const others = this.selected.value.filter((session) => !changed.has(session));
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
@@ -91,22 +91,22 @@ export class Bulk {
   }
 
   asSelected(entry: InboxEntry): InboxEntry {
-    return { ...entry, seq: this.seen.get(entry.session)?.seq || entry.seq };
+    return { ...entry, seq: this.selectionMarks.get(entry.session)?.seq || entry.seq };
   }
 
   selectedAt({ session }: InboxEntry): number {
-    return this.seen.get(session)?.at ?? this.startedAt;
+    return this.selectionMarks.get(session)?.at ?? this.startedAt;
   }
 
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
-  run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
+  run(entries: readonly InboxEntry[], action: Action, concurrency = 1): Promise<unknown> {
     this.results.value = [];
     this.total.value = entries.length;
     const remaining = entries.map((entry) => [this.asSelected(entry), this.selectedAt(entry)] as const).values();
     // The results name each skipped row, so a second try goes by what the list shows then.
-    this.seen.clear();
+    this.selectionMarks.clear();
     this.startedAt = clock.now();
-    this.running = Promise.all(Array.from({ length: atOnce }, () => this.runEach(remaining, action)));
+    this.running = Promise.all(Array.from({ length: concurrency }, () => this.runEach(remaining, action)));
     return this.running;
   }
 
@@ -121,7 +121,7 @@ export class Bulk {
     await this.running;
     const results = this.results.value.filter(({ isUndoable }) => isUndoable);
     const entries = results.map(({ entry }) => entry);
-    if (results[0]) await this.run(entries.reverse(), results[0].undo ?? undo, UNDONE_AT_ONCE);
+    if (results[0]) await this.run(entries.reverse(), results[0].undo ?? undo, UNDO_CONCURRENCY);
   }
 
   private async runEach(entries: Iterable<readonly [InboxEntry, number]>, action: Action): Promise<void> {

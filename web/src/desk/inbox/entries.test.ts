@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Choices, InboxEntry } from "../../api/index.ts";
 import { choices } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { BLANK, fromBoard, grouped, matches, tagsOf } from "./entries.ts";
+import { BLANK_ENTRY, fromBoard, groupEntries, matchesFilters, tagsOf } from "./entries.ts";
 
 const row = (nick: string, since = "2026-12-24T12:00:00Z") => ({
   session: nick,
@@ -24,7 +24,8 @@ test("conversations are found by state, agent and any word, whatever its accents
       { ...row("In the survey"), agent: null, state: "offline" },
     ],
   });
-  const found = (wanted: Record<string, string>) => entries.filter((entry) => matches(entry, wanted)).map(({ nick }) => nick);
+  const found = (wanted: Record<string, string>) =>
+    entries.filter((entry) => matchesFilters(entry, wanted)).map(({ nick }) => nick);
   expect(found({})).toEqual(["Zofia", "Jürgen", "Huda", "Emil"]);
   expect(found({ state: "waiting" })).toEqual(["Zofia", "Jürgen"]);
   expect(found({ state: "late" })).toEqual(["Zofia"]);
@@ -38,7 +39,7 @@ test("conversations are found by state, agent and any word, whatever its accents
 
 test("a group is ordered by priority, then by the longest wait", () => {
   const entry = (nick: string, waiting_since: string, more: Partial<InboxEntry> = {}): InboxEntry => ({
-    ...BLANK,
+    ...BLANK_ENTRY,
     session: nick,
     nick,
     status: "open",
@@ -48,10 +49,10 @@ test("a group is ordered by priority, then by the longest wait", () => {
   const vera = entry("Vera", "2026-12-24T12:09:00Z", { priority: 20, priority_tag: "vip", tags: ["refund"] });
   const urgent = entry("Uma", "2026-12-24T12:08:00Z", { priority: 10, priority_tag: "urgent", tags: ["refund", "urgent"] });
   const rows = [vera, entry("Ben", "2026-12-24T12:05:00Z"), entry("Ada", "2026-12-24T12:00:00Z"), urgent, vera];
-  expect(grouped(rows, false).flatMap(([, group]) => group.map(({ nick }) => nick))).toEqual(["Vera", "Uma", "Ada", "Ben"]);
+  expect(groupEntries(rows, false).flatMap(([, group]) => group.map(({ nick }) => nick))).toEqual(["Vera", "Uma", "Ada", "Ben"]);
   expect([vera, urgent].map(tagsOf)).toEqual([
     ["vip", "refund"],
     ["urgent", "refund"],
   ]);
-  expect(matches(vera, { tag: "vip" })).toBe(true);
+  expect(matchesFilters(vera, { tag: "vip" })).toBe(true);
 });

@@ -2,11 +2,11 @@
 
 import type { Board, InboxEntry, RecordHead } from "../../api/index.ts";
 import { fold } from "../../i18n/fold.ts";
-import type { Asked } from "../../staff/address.ts";
+import type { UrlQuery } from "../../staff/address.ts";
 import { agentName, queueTitle, serviceOf, tagTitle } from "../../staff/choices.ts";
 import { waitOf } from "../../staff/waitLimit.ts";
 
-export const BLANK: InboxEntry = {
+export const BLANK_ENTRY: InboxEntry = {
   session: "",
   seq: 0,
   nick: "",
@@ -48,7 +48,7 @@ export function fromBoard({ waiting, open }: Pick<Board, "waiting" | "open">): I
     .filter(({ state, agent }) => state === "online" || agent)
     .map((row) => ({ ...row, status: row.state !== "online" ? "wrap_up" : row.agent ? "active" : "unassigned" }) as const);
   const rows = [...waiting.map((row) => ({ ...row, status: "waiting" }) as const), ...served];
-  return rows.map((row) => ({ ...BLANK, ...row, nick: row.nick ?? "", at: row.since, overdue: !!row.overdue }));
+  return rows.map((row) => ({ ...BLANK_ENTRY, ...row, nick: row.nick ?? "", at: row.since, overdue: !!row.overdue }));
 }
 
 /** A record does not say who has a live chat at the moment, so this names its last agent. */
@@ -56,18 +56,18 @@ export function fromRecord(head: RecordHead): InboxEntry {
   const { session, service, queue, channel = null, tags = [], started: at } = head;
   const status = head.ended ? (head.state === "closed" ? "closed" : "wrap_up") : head.parked ? "parked" : "open";
   const agent = head.inbox ? head.inbox.assignee : (head.last_agent ?? head.agents.at(-1) ?? null);
-  return { ...BLANK, session, service, queue, channel, tags, at, status, agent, nick: head.contact["name"] ?? "" };
+  return { ...BLANK_ENTRY, session, service, queue, channel, tags, at, status, agent, nick: head.contact["name"] ?? "" };
 }
 
 export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit", "tag"] as const;
 
 /** The filters among the parameters, without the typed text. */
-export const filtersOf = (wanted: Asked): Asked =>
+export const filtersOf = (wanted: UrlQuery): UrlQuery =>
   Object.fromEntries(FILTERS.flatMap((name) => (wanted[name] ? [[name, wanted[name]]] : [])));
 
-export const isFiltered = (wanted: Asked): boolean => [...FILTERS, "text"].some((name) => wanted[name]);
+export const isFiltered = (wanted: UrlQuery): boolean => [...FILTERS, "text"].some((name) => wanted[name]);
 
-export function matches(entry: InboxEntry, wanted: Asked): boolean {
+export function matchesFilters(entry: InboxEntry, wanted: UrlQuery): boolean {
   const { nick, subject, preview, queue, service } = entry;
   const tags = tagsOf(entry);
   const agent = entry.agent ?? entry.workbin?.match(/^agent:(.*)/)?.[1];
@@ -110,7 +110,7 @@ const priorityOf = ({ status, priority = 0 }: InboxEntry): number =>
   status === "parked" || status === "follow_up" ? 0 : priority;
 
 /** Live chats come first. Each group is ordered by priority, then by the longest wait. */
-export function grouped(entries: readonly InboxEntry[], isMine: boolean): [Group, InboxEntry[]][] {
+export function groupEntries(entries: readonly InboxEntry[], isMine: boolean): [Group, InboxEntry[]][] {
   const since = (entry: InboxEntry) => Date.parse(waitingSince(entry) ?? entry.inbox?.last_activity ?? "") || 0;
   const sorted = unique(entries).sort((a, b) => priorityOf(b) - priorityOf(a) || since(a) - since(b));
   const groups = GROUPS.map((group): [Group, InboxEntry[]] => [

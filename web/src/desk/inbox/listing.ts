@@ -9,9 +9,8 @@ import { unique } from "./entries.ts";
 
 export const PAGE_ENTRIES = 50;
 /** The server does not list by wait, so the page sorts and filters this many of its pages at once. */
-const PAGES = 20;
-/** The same for "Select all". */
-const PAGES_SELECTED = 100;
+const PAGES_PER_READ = 20;
+const SELECT_ALL_PAGES = 100;
 /** Each further page delays the next poll, which bounds what a long list costs. */
 const DELAY_PER_PAGE_MS = LIST_POLL_MS / 4;
 
@@ -52,7 +51,7 @@ export class Listing extends Resource<Awaited<ReturnType<typeof read>>[]> {
   readonly scan: Scan;
 
   constructor(queries: readonly Query[]) {
-    const scan: Scan = { pages: PAGES, notBefore: 0 };
+    const scan: Scan = { pages: PAGES_PER_READ, notBefore: 0 };
     super(() => {
       scan.notBefore = 0;
       return Promise.all(queries.map((query) => read(query, scan)));
@@ -62,7 +61,7 @@ export class Listing extends Resource<Awaited<ReturnType<typeof read>>[]> {
 
   async readMore(isForSelection = false): Promise<void> {
     if (!this.hasMore.peek()) return;
-    this.scan.pages = Math.max(this.scan.pages + PAGES, isForSelection ? PAGES_SELECTED : 0);
+    this.scan.pages = Math.max(this.scan.pages + PAGES_PER_READ, isForSelection ? SELECT_ALL_PAGES : 0);
     await this.load();
   }
 }

@@ -20,7 +20,7 @@ import { tInbox as t } from "./i18n.ts";
 
 export const RUN_ENTRIES_MAX = 200;
 /** A response is found by a search for its name, in which others may rank higher. */
-const RESPONSES_SEARCHED = 50;
+const RESPONSE_SEARCH_LIMIT = 50;
 
 /** `texts` has the typed text for each language of the selection. */
 export type Plan = { texts: Record<string, string> } | { response: string } | { due: string };
@@ -51,8 +51,8 @@ interface StoredRow {
 type Owner = Pick<Desk, "agent" | "bulk" | "tab">;
 
 /** Signing out deletes the keys that start with `session.`, and an erasure those of its conversation. */
-const RUN = "session.bulk.run";
-export const TYPED = "session.bulk.typed";
+const RUN_KEY = "session.bulk.run";
+export const TYPED_KEY = "session.bulk.typed";
 const rowKey = (session: string) => `session.${session}.draft.bulk`;
 
 /** "de" for "de-AT"; empty if it is unknown. */
@@ -63,8 +63,8 @@ export const canSnooze = ({ inbox, status }: InboxEntry): boolean => !!inbox && 
 export const canReply = (entry: InboxEntry): boolean => canSnooze(entry) || isQueuedChat(entry);
 
 /** The response as this conversation's customer gets it. */
-export async function render({ session, chosen }: Recipient, name: string): Promise<StandardResponse> {
-  const query = { session, q: name, limit: RESPONSES_SEARCHED, ...(chosen && { language: chosen }) };
+export async function renderResponse({ session, chosen }: Recipient, name: string): Promise<StandardResponse> {
+  const query = { session, q: name, limit: RESPONSE_SEARCH_LIMIT, ...(chosen && { language: chosen }) };
   const { responses } = await retryStaff("GET /v1/responses", { query });
   const response = responses.find((one) => one.name === name);
   if (!response) throw new Skipped(t("failed.response"));
@@ -127,14 +127,14 @@ async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string)
   const id = `${run}-${session}`;
   if (!("due" in plan ? canSnooze : canReply)(entry))
     throw new Skipped(t(["closed", "follow_up"].includes(entry.status) ? "failed.ended" : "failed.live"));
-  if ("response" in plan) return { text: await reply(entry, id, await render(entry, plan.response)) };
+  if ("response" in plan) return { text: await reply(entry, id, await renderResponse(entry, plan.response)) };
   if ("texts" in plan) return { text: await reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" }) };
   await withRetry(() => requireUnchanged(entry, agent));
   const { seq } = await retryStaff("POST /v1/sessions/{session}/park", { path: { session }, body: { id, after, due: plan.due } });
   return { text: t("done.snoozed", { due: dayAndTime(plan.due) }), parked: seq };
 }
 
-async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void> {
+async function executeRun(owner: Owner, run: Run, rows: StoredRow[]): Promise<void> {
   const { agent, bulk, tab } = owner;
   const isSignedIn = () => me.peek()?.agent === agent;
   const attempt = async (entry: InboxEntry): Promise<Outcome & { isDone: boolean }> => {
@@ -164,7 +164,7 @@ async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void>
   // After a sign-in has expired, the next one continues the run.
   if (!isSignedIn()) return;
   forgetRun(owner);
-  if ("texts" in run.plan && bulk.selected.peek().length === 0) tab.remove(TYPED);
+  if ("texts" in run.plan && bulk.selected.peek().length === 0) tab.remove(TYPED_KEY);
 }
 
 export function startRun(owner: Owner, entries: readonly InboxEntry[], plan: Plan): Promise<void> {
@@ -172,21 +172,21 @@ export function startRun(owner: Owner, entries: readonly InboxEntry[], plan: Pla
   // A request id has at most 64 characters.
   const run = { id: uid().slice(0, 16), plan, sessions: entries.map(({ session }) => session) };
   for (const row of rows) owner.tab.set(rowKey(row.entry.session), row);
-  owner.tab.set(RUN, run);
-  return proceed(owner, run, rows);
+  owner.tab.set(RUN_KEY, run);
+  return executeRun(owner, run, rows);
 }
 
 /** Continues the run that a reload has interrupted, and resolves to whether there was one. */
 export async function continueRun(owner: Owner): Promise<boolean> {
-  const run = owner.tab.get<Run>(RUN);
+  const run = owner.tab.get<Run>(RUN_KEY);
   if (!run || owner.bulk.isRunning) return false;
   const rows = run.sessions.flatMap((session) => owner.tab.get<StoredRow>(rowKey(session)) ?? []);
   owner.bulk.restore(rows.map(({ entry }) => entry));
-  await proceed(owner, run, rows);
+  await executeRun(owner, run, rows);
   return true;
 }
 
 export function forgetRun({ tab }: Owner): void {
-  for (const session of tab.get<Run>(RUN)?.sessions ?? []) tab.remove(rowKey(session));
-  tab.remove(RUN);
+  for (const session of tab.get<Run>(RUN_KEY)?.sessions ?? []) tab.remove(rowKey(session));
+  tab.remove(RUN_KEY);
 }

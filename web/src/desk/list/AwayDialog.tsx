@@ -1,6 +1,6 @@
 /** Sets or ends the agent's own absence. */
 
-import { colleague, learnChoices } from "../../staff/choices.ts";
+import { colleague, loadChoices } from "../../staff/choices.ts";
 import { awayText } from "../../staff/colleagues.tsx";
 import { retryStaff } from "../../staff/index.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
@@ -21,7 +21,7 @@ export function AwayDialog({ agent, onClose }: { agent: string; onClose: () => v
   const save = (until: string | null) =>
     run(async () => {
       await retryStaff("PUT /v1/agents/me/away", { body: { until } });
-      await learnChoices();
+      await loadChoices();
       onClose();
     });
   return (

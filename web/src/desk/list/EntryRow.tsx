@@ -13,7 +13,7 @@ import { hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../.
 import { nameAndAbsence } from "../../staff/colleagues.tsx";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
-import { tint } from "../../staff/parts/tint.ts";
+import { tintClass } from "../../staff/parts/tint.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import { isUnread, shownTime, tagsOf, waitingSince } from "../inbox/entries.ts";
@@ -23,7 +23,7 @@ import { view } from "../state/view.ts";
 import { Row } from "./Row.tsx";
 
 /** A row counts its further tags. */
-const TAGS_SHOWN = 3;
+const TAGS_SHOWN_MAX = 3;
 
 export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
   agent ? nameAndAbsence(agent) : workbin ? workbinTitle(workbin) : "";
@@ -106,12 +106,12 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
       <span class="details">
         <ChannelBadge channel={channel ?? undefined} bare />
         <span class="cut">{queue ? queueTitle(queue) : serviceTitle(entry.service)}</span>
-        {tags.slice(0, TAGS_SHOWN).map((tag) => (
-          <span key={tag} class={`chip cut ${tag === entry.priority_tag ? "priority" : tint(tag)}`}>
+        {tags.slice(0, TAGS_SHOWN_MAX).map((tag) => (
+          <span key={tag} class={`chip cut ${tag === entry.priority_tag ? "priority" : tintClass(tag)}`}>
             {tagTitle(tag)}
           </span>
         ))}
-        {tags.length > TAGS_SHOWN && <span title={tags.map(tagTitle).join(", ")}>+{tags.length - TAGS_SHOWN}</span>}
+        {tags.length > TAGS_SHOWN_MAX && <span title={tags.map(tagTitle).join(", ")}>+{tags.length - TAGS_SHOWN_MAX}</span>}
         <span class="cut end">
           {[state, (view.value !== "mine" || entry.agent !== desk.agent) && ownerOf(entry)].filter(Boolean).join(" · ")}
         </span>

@@ -6,7 +6,7 @@
 import { useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
-import { type Asked, asked } from "../../staff/address.ts";
+import { type UrlQuery, urlQuery } from "../../staff/address.ts";
 import { hasInbox } from "../../staff/choices.ts";
 import { servesCustomers } from "../../staff/Frame.tsx";
 import { isSupervisor } from "../../staff/index.ts";
@@ -14,25 +14,25 @@ import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { fromBoard, type Group, grouped, isFiltered, isQueuedChat, matches } from "../inbox/entries.ts";
+import { fromBoard, type Group, groupEntries, isFiltered, isQueuedChat, matchesFilters } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { Listing, PAGE_ENTRIES, type Query } from "../inbox/listing.ts";
 import type { Desk } from "../state/desk.ts";
 import { isInUse, LIST_POLL_MS, pollWhileActive } from "../state/polling.ts";
 import type { View } from "../state/view.ts";
 import { EntryRow } from "./EntryRow.tsx";
-import { type CalmOrder, Chats, chatsOf, LIVE_PARTS, toEntry } from "./LiveChats.tsx";
+import { Chats, chatsOf, LIVE_PARTS, type StableOrder, toEntry } from "./LiveChats.tsx";
 import { Section } from "./Section.tsx";
-import { counts } from "./Views.tsx";
+import { viewCounts } from "./Views.tsx";
 
 const Review = deferred(async () => (await import("../../channels/review/Review.tsx")).default);
 
 type ListView = Exclude<View, "all" | "contacts">;
 
 /** Any of the agent's own conversations may be the unread one, so more of them are shown at first. */
-const OWN_ROWS = 200;
+const OWN_ROWS_INITIAL = 200;
 
-function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
+function queriesOf(view: ListView, { agent = "", queue = "" }: UrlQuery): Query[] {
   // Who filters by an agent wants all of their work, for example to reassign it.
   const snoozed = agent && hasInbox() ? [{ view: "parked", agent }] : [];
   return {
@@ -50,9 +50,9 @@ function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
  * shown.
  */
 function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
-  const queries = queriesOf(view, asked.value);
+  const queries = queriesOf(view, urlQuery.value);
   const listing = useMemo(() => (isOwn ? desk.lists.mine : new Listing(queries)), [JSON.stringify(queries)]);
-  const count = useComputed(() => counts(desk)[view]).value;
+  const count = useComputed(() => viewCounts(desk)[view]).value;
   // Skip the reload while rows are selected, so that no row moves during a selection.
   const reload = () =>
     isOwn || desk.bulk.selected.peek().length > 0 || Date.now() < listing.scan.notBefore || void listing.load();
@@ -101,13 +101,13 @@ function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   return rows;
 }
 
-export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; view: ListView; calm: CalmOrder }) {
-  const { value: wanted } = asked;
+export function List({ desk, view, stableOrder: { order, handlers } }: { desk: Desk; view: ListView; stableOrder: StableOrder }) {
+  const { value: wanted } = urlQuery;
   const isOwn = view === "mine" && (wanted["agent"] ?? desk.agent) === desk.agent;
   const listing = useListing(desk, view, isOwn);
   const assigned = useAssigned(desk);
-  const limit = useSignal(isOwn ? OWN_ROWS : PAGE_ENTRIES);
-  const isWanted = (entry: InboxEntry) => matches(entry, wanted);
+  const limit = useSignal(isOwn ? OWN_ROWS_INITIAL : PAGE_ENTRIES);
+  const isWanted = (entry: InboxEntry) => matchesFilters(entry, wanted);
   const board = view === "open" && isSupervisor.value ? desk.board.value : null;
   const onBoard = board ? fromBoard(board).filter(isWanted) : [];
   // The board has no tags, so its chats cannot be checked for one.
@@ -115,7 +115,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   const loaded = [...onBoard, ...(isOwn ? assigned : listing.entries.value)];
   const live = LIVE_PARTS.flatMap((part) => order[part]);
   const isListed = (entry: InboxEntry) => isWanted(entry) && !live.includes(entry.session);
-  const groups = grouped(useKeptSelection(desk, loaded).filter(isListed), isOwn);
+  const groups = groupEntries(useKeptSelection(desk, loaded).filter(isListed), isOwn);
   const entries = groups.flatMap(([, rows]) => rows);
   const finished = chatsOf(desk, isOwn ? order.finished : []).filter(
     (one) => isWanted(toEntry(one)) && !entries.some(({ session }) => session === one.session),
@@ -196,7 +196,7 @@ function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: 
   const [pages, problem] = [listing.data.value, listing.problem.value];
   if (problem) return <ErrorLine text={servesCustomers() ? problemText(problem) : ""} />;
   const texts = [
-    isEmpty && t(!pages ? "loading" : isFiltered(asked.value) ? "empty.filtered" : `empty.${view}`),
+    isEmpty && t(!pages ? "loading" : isFiltered(urlQuery.value) ? "empty.filtered" : `empty.${view}`),
     listing.hasMore.value && t("checked", { count: listing.entries.value.length }),
     pages?.some(({ partial }) => partial) && t("partial"),
     omitted > 0 && t("omitted", { count: omitted }),

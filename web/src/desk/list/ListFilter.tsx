@@ -1,12 +1,12 @@
 /** Narrows the list while the user types. Enter searches the text of all conversations. */
 
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import {
   agentName,
   availableTags,
   channelTitle,
   choices,
-  isLarge,
+  isLargeCenter,
   queueTitle,
   serviceTitle,
   tagTitle,
@@ -14,7 +14,7 @@ import {
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { limit } from "../../staff/waitLimit.ts";
+import { waitLimit } from "../../staff/waitLimit.ts";
 import { Button, CloseIcon, Field, SearchIcon, SlidersIcon } from "../../ui/index.tsx";
 import { SaveView } from "../deferred.ts";
 import { FILTERS } from "../inbox/entries.ts";
@@ -27,7 +27,7 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
   const { queues = [], services = [], channels = [], agents = [], units = [] } = choices.value ?? {};
   const hasColleagues = view.value !== "mine" || isSupervisor.value;
   return {
-    state: STATES.map((value) => ({ value, label: t(`status.${value}`, { time: duration(limit.value) }) })),
+    state: STATES.map((value) => ({ value, label: t(`status.${value}`, { time: duration(waitLimit.value) }) })),
     queue: queues.map(({ queue }) => ({ value: queue, label: queueTitle(queue) })),
     service: services.map(({ service }) => ({ value: service, label: serviceTitle(service) })),
     channel: [
@@ -41,9 +41,9 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
 }
 
 export function ListFilter() {
-  const [wanted, all] = [asked.value, options()];
+  const [wanted, all] = [urlQuery.value, options()];
   const text = wanted["text"] ?? "";
-  const searchAll = () => ask({ ...toView("all"), q: text.trim() }, { step: true });
+  const searchAll = () => updateQuery({ ...toView("all"), q: text.trim() }, { step: true });
   return (
     <>
       <div class="find" role="search">
@@ -54,19 +54,19 @@ export function ListFilter() {
           aria-label={t("search")}
           placeholder={t("search")}
           value={text}
-          onInput={({ currentTarget }) => ask({ text: currentTarget.value })}
+          onInput={({ currentTarget }) => updateQuery({ text: currentTarget.value })}
           onKeyDown={(key) => key.key === "Enter" && !key.isComposing && searchAll()}
         />
         <Menu label={t("filter")} icon={SlidersIcon} class="bare" form lazy>
           <form>
             {FILTERS.filter((name) => all[name].length > (name === "tag" ? 0 : 1)).map((name) =>
-              name === "agent" && isLarge.value ? (
+              name === "agent" && isLargeCenter.value ? (
                 <ColleagueField
                   key={name}
                   label={t("filter.agent")}
                   choices={all.agent}
                   chosen={agentName(wanted[name] ?? "")}
-                  onChange={(agent) => ask({ agent })}
+                  onChange={(agent) => updateQuery({ agent })}
                 />
               ) : (
                 <Field
@@ -75,7 +75,7 @@ export function ListFilter() {
                   emptyLabel={t("filter.any")}
                   choices={all[name]}
                   value={wanted[name] ?? ""}
-                  onChange={({ currentTarget }) => ask({ [name]: currentTarget.value })}
+                  onChange={({ currentTarget }) => updateQuery({ [name]: currentTarget.value })}
                 />
               ),
             )}
@@ -93,7 +93,7 @@ export function ListFilter() {
               type="button"
               class="chip"
               aria-label={t("filter.remove", { label })}
-              onClick={() => ask({ [name]: "" })}
+              onClick={() => updateQuery({ [name]: "" })}
             >
               {label}
               <CloseIcon size="small" />

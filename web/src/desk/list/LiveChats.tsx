@@ -4,34 +4,34 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { tDesk } from "../i18n.ts";
-import { BLANK } from "../inbox/entries.ts";
+import { BLANK_ENTRY } from "../inbox/entries.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { hold, type Order, type Part } from "../state/order.ts";
-import { Line } from "./Line.tsx";
+import { mergeKeepingOrder, type Order, type Part } from "../state/order.ts";
+import { ChatRow } from "./ChatRow.tsx";
 import { Section } from "./Section.tsx";
 
 export const LIVE_PARTS = ["waiting", "answered", "filing"] as const;
 
 /** A pointer that has not moved for this long is no longer about to press a row. */
-const REST_MS = 8000;
+const POINTER_IDLE_MS = 8000;
 
-export type CalmOrder = ReturnType<typeof useCalmOrder>;
+export type StableOrder = ReturnType<typeof useStableOrder>;
 
 /** The order of the chats, which is frozen while the pointer or the focus is in an element with `handlers`. */
-export function useCalmOrder(desk: Desk) {
+export function useStableOrder(desk: Desk) {
   const isHeld = useSignal(false);
   const shown = useRef<Order>(desk.order.peek());
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const { value: next } = desk.order;
-  shown.current = isHeld.value ? hold(shown.current, next) : next;
+  shown.current = isHeld.value ? mergeKeepingOrder(shown.current, next) : next;
   const onRest = () => {
     clearTimeout(timer.current);
     isHeld.value = false;
   };
   const onPointer = () => {
     clearTimeout(timer.current);
-    timer.current = setTimeout(onRest, REST_MS);
+    timer.current = setTimeout(onRest, POINTER_IDLE_MS);
     isHeld.value = true;
   };
   useEffect(() => onRest, []);
@@ -43,10 +43,10 @@ export const chatsOf = (desk: Desk, sessions: readonly string[]): Conversation[]
   sessions.flatMap((session) => desk.conversations.value.get(session) ?? []);
 
 export function toEntry({ session, name: nick, facts }: Conversation): InboxEntry {
-  const { service, queue, channel, assigned, tags, overdue, phase } = facts.value;
+  const { service, queue, channel, applyAssigned: assigned, tags, overdue, phase } = facts.value;
   const status = phase === "done" ? "closed" : phase === "wrap-up" ? "wrap_up" : "active";
   return {
-    ...BLANK,
+    ...BLANK_ENTRY,
     session,
     nick,
     service,
@@ -62,14 +62,14 @@ export function toEntry({ session, name: nick, facts }: Conversation): InboxEntr
 export function Chats({ desk, part, chats }: { desk: Desk; part: Part; chats: Conversation[] }) {
   return (
     <Section class={part} title={tDesk(`list.${part}`)}>
-      {chats.map((one) => (
-        <Line key={one.session} desk={desk} one={one} brief={part !== "waiting"} />
+      {chats.map((conversation) => (
+        <ChatRow key={conversation.session} desk={desk} conversation={conversation} brief={part !== "waiting"} />
       ))}
     </Section>
   );
 }
 
-export function LiveChats({ desk, calm: { order, handlers } }: { desk: Desk; calm: CalmOrder }) {
+export function LiveChats({ desk, stableOrder: { order, handlers } }: { desk: Desk; stableOrder: StableOrder }) {
   const entries = LIVE_PARTS.flatMap((part) => chatsOf(desk, order[part])).map(toEntry);
   useLayoutEffect(() => {
     desk.lists.liveRows.value = entries;

@@ -12,11 +12,11 @@ import { now, secondsSince, waitTime } from "../../staff/index.ts";
 import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
-import type { Offered } from "../state/offers.ts";
-import { whyMe } from "./whyMe.ts";
+import type { ReceivedOffer } from "../state/offers.ts";
+import { matchReasonText } from "./whyMe.ts";
 
 interface OfferProps {
-  offer: Offered;
+  offer: ReceivedOffer;
   rings: boolean;
   onAccept: () => void;
   onDecline: () => void;
@@ -30,20 +30,20 @@ export function offerTitle({ mode, from, nick, session }: OfferDetails, key: "ti
 }
 
 export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
-  const { nick, service, queue, since, afterwards, agents = [], deadline, heard, mode, reasons, channel } = offer;
+  const { nick, service, queue, since, afterwards, agents = [], deadline, receivedAt: heard, mode, reasons, channel } = offer;
   const first = offer.note || offer.summary || offer.first;
   const end = Date.parse(deadline);
-  const left = Math.max(0, Math.ceil((end - now.value) / 1000));
+  const secondsLeft = Math.max(0, Math.ceil((end - now.value) / 1000));
   const name = customerName(nick, offer.session);
   const where = [service && serviceTitle(service), queueTitle(queue)].filter((part, at, all) => part && all.indexOf(part) === at);
   const others = agents.map(agentName).join(", ");
   const seconds = (
     <span class="left">
-      {left}
+      {secondsLeft}
       <span class="unseen"> {tDesk("offer.left")}</span>
     </span>
   );
-  const tide = <div class="tide" style={{ "--t": (end - now.value) / Math.max(1, end - heard) }} />;
+  const countdownBar = <div class="tide" style={{ "--t": (end - now.value) / Math.max(1, end - heard) }} />;
   if (!rings) {
     return (
       <li class="offer brief" data-reservation={offer.reservation}>
@@ -56,7 +56,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
           {tDesk("offer.accept")}
         </Button>
         <Button bare small iconLabel={tDesk("offer.declineWhom", { name })} icon={CloseIcon} onClick={onDecline} />
-        {tide}
+        {countdownBar}
       </li>
     );
   }
@@ -88,7 +88,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
       )}
       {reasons && !mode && (
         <p class="small-text soft why-me">
-          <b>{tDesk("why.title")}</b> {whyMe(reasons)}
+          <b>{tDesk("why.title")}</b> {matchReasonText(reasons)}
         </p>
       )}
       <div class="row">
@@ -97,7 +97,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         </Button>
         <Button onClick={onDecline}>{tDesk("offer.decline")}</Button>
       </div>
-      {tide}
+      {countdownBar}
     </li>
   );
 }

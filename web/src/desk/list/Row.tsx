@@ -4,7 +4,7 @@ import type { ComponentChildren } from "preact";
 import { ChannelIcon } from "../../channels/index.ts";
 import { linkTo } from "../../staff/address.ts";
 import { now, secondsSince, waitTime } from "../../staff/index.ts";
-import { tint } from "../../staff/parts/tint.ts";
+import { tintClass } from "../../staff/parts/tint.ts";
 import { Avatar, PersonIcon } from "../../ui/index.tsx";
 import { tInbox } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
@@ -39,7 +39,7 @@ export function Row({ desk, session, name, channel, class: more, badges, wait, t
         {...linkTo({ open: session }, () => desk.choose(session))}
       >
         <span class="portrait">
-          <Avatar name={name} class={tint(name)} {...(/^\p{L}/u.test(name) ? {} : { icon: PersonIcon })} />
+          <Avatar name={name} class={tintClass(name)} {...(/^\p{L}/u.test(name) ? {} : { icon: PersonIcon })} />
           <ChannelIcon channel={channel ?? undefined} />
         </span>
         <span class="name">

@@ -7,24 +7,24 @@ import { isolate } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { isCurrent, secondsSince, waitTime } from "../../staff/index.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
-import { isMute, loudness } from "../alarm/index.ts";
+import { isSoundBlocked, loudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 /** The maximum number of queues in the bar. The queues with the most waiting customers are shown. */
-const QUEUES = 2;
+const QUEUES_SHOWN_MAX = 2;
 
 const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame.op === "note";
 
 export function Status({ desk }: { desk: Desk }) {
-  const { value: own } = desk.own;
+  const { value: own } = desk.agentState;
   const load = own?.load ?? 0;
   const external = own?.work?.map(({ work, weight }) => `${isolate(work)} (${weight})`).join(", ");
   const unsent = [...desk.conversations.value.values()].reduce(
     (sum, { model }) => sum + model.outbox.value.filter(isText).length,
     0,
   );
-  const queues = [...(desk.board.value?.queues ?? [])].sort((a, b) => b.waiting - a.waiting).slice(0, QUEUES);
+  const queues = [...(desk.board.value?.queues ?? [])].sort((a, b) => b.waiting - a.waiting).slice(0, QUEUES_SHOWN_MAX);
   return (
     <>
       {own && (
@@ -49,7 +49,7 @@ export function Status({ desk }: { desk: Desk }) {
           </button>
         </>
       )}
-      {isMute.value && loudness.value !== "off" && <span class="mute">{tDesk("status.mute")}</span>}
+      {isSoundBlocked.value && loudness.value !== "off" && <span class="mute">{tDesk("status.mute")}</span>}
     </>
   );
 }

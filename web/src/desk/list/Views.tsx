@@ -20,7 +20,7 @@ export const pullable = (desk: Desk): WaitingRow[] =>
   desk.board.value?.waiting.filter((row) => mayTake(row) && !desk.isActive(row.session)) ?? [];
 
 /** None of these costs a request: the board pushes the team's numbers. */
-export function counts(desk: Desk): Partial<Record<View, number>> {
+export function viewCounts(desk: Desk): Partial<Record<View, number>> {
   const { queues = [], unattended = 0, follow_ups = 0 } = desk.board.value ?? {};
   const { waiting, answered, filing } = desk.order.value;
   const assigned = desk.lists.assigned.value.filter(
@@ -34,7 +34,7 @@ export function counts(desk: Desk): Partial<Record<View, number>> {
 }
 
 export function Views({ desk }: { desk: Desk }) {
-  const numbers = counts(desk);
+  const numbers = viewCounts(desk);
   const hasNews = desk.lists.unread.value.length > 0 || desk.order.value.waiting.length > 0;
   const hasOpen = isSupervisor.value || !!desk.board.value?.unattended || hasInbox();
   return (

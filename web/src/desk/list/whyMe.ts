@@ -5,7 +5,7 @@ import { skillLevels } from "../../staff/choices.ts";
 import { waitTime } from "../../staff/index.ts";
 import { tDesk } from "../i18n.ts";
 
-export function whyMe({ tier, eligible, idle_s: idle, levels }: OfferReasons): string {
+export function matchReasonText({ tier, eligible, idle_s: idle, levels }: OfferReasons): string {
   if (tier === 0) return tDesk("why.preferred");
   const skills = skillLevels(levels);
   return [

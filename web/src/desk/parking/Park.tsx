@@ -8,22 +8,22 @@ import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { duePresets } from "./presets.ts";
 
-export function Park({ one }: { one: Conversation }) {
+export function Park({ conversation }: { conversation: Conversation }) {
   return (
-    <Menu label={tDesk("park.go")} icon={ClockIcon} worded>
+    <Menu label={tDesk("park.go")} icon={ClockIcon} showsLabel>
       <p class="small-text soft">{tDesk("park.hint")}</p>
       {duePresets(now.value).map((due, at) => (
         <Button
           key={at}
           bare
-          disabled={one.isPending("park")}
+          disabled={conversation.isPending("park")}
           aria-label={tDesk("park.until", { due: dayAndTime(due, now.value) })}
-          onClick={() => one.park({ due: new Date(due).toISOString() })}
+          onClick={() => conversation.park({ due: new Date(due).toISOString() })}
         >
           {dayAndTime(due, now.value)}
         </Button>
       ))}
-      <Button bare icon={CalendarIcon} onClick={() => (one.dialog.value = "park")}>
+      <Button bare icon={CalendarIcon} onClick={() => (conversation.dialog.value = "park")}>
         {tDesk("park.options")}
       </Button>
     </Menu>

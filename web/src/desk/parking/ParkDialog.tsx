@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { OnDue } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { choices, isLarge, serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
+import { choices, isLargeCenter, serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
 import { ColleagueField } from "../../staff/colleagues.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { clock } from "../../transport/index.ts";
@@ -15,23 +15,23 @@ import { duePresets, localInputValue, MAX_AHEAD_MS } from "./presets.ts";
 
 import "./parking.css";
 
-export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
+export function ParkDialog({ conversation, onClose }: { conversation: Conversation; onClose: () => void }) {
   const opened = useMemo(() => clock.now(), []);
   // The dialog covers what arrives from now on.
-  const after = useMemo(() => one.lastShown, []);
-  const parkForMs = (serviceOf(one.facts.peek().service)?.park_for_s ?? 0) * 1000;
+  const after = useMemo(() => conversation.lastShown, []);
+  const parkForMs = (serviceOf(conversation.facts.peek().service)?.park_for_s ?? 0) * 1000;
   const due = useSignal(localInputValue(opened + parkForMs));
-  const note = one.draft("park");
+  const note = conversation.draft("park");
   const picked = useSignal("");
   const personal =
-    choices.value?.agents.filter(({ workbin }) => isLarge.value && workbin).map(({ agent }) => `agent:${agent}`) ?? [];
+    choices.value?.agents.filter(({ workbin }) => isLargeCenter.value && workbin).map(({ agent }) => `agent:${agent}`) ?? [];
   const names = new Set([...workbins.value.map(({ workbin }) => workbin), ...personal]);
   const available = [...names].map((value) => ({ value, label: workbinTitle(value) }));
   const chosen = picked.value || available[0]?.value || "";
-  const hasChoice = available.length > 1 && !one.facts.value.inbox;
+  const hasChoice = available.length > 1 && !conversation.facts.value.inbox;
   const park = (fields: FormData) => {
     const [workbin, text] = [String(fields.get("workbin") ?? ""), note.value.trim()];
-    one.park({
+    conversation.park({
       after,
       due: new Date(due.value).toISOString(),
       on_due: fields.get("on_due") as OnDue,
@@ -58,8 +58,8 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
           </Button>
         ))}
       </div>
-      {hasChoice && !isLarge.value && <Field label={tDesk("park.workbin")} name="workbin" choices={available} />}
-      {hasChoice && isLarge.value && (
+      {hasChoice && !isLargeCenter.value && <Field label={tDesk("park.workbin")} name="workbin" choices={available} />}
+      {hasChoice && isLargeCenter.value && (
         <>
           <input type="hidden" name="workbin" value={chosen} />
           <ColleagueField

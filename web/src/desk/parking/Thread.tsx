@@ -26,11 +26,11 @@ async function readEarlier(thread: string, session: string, through: string): Pr
   return (own < 0 ? records : records.slice(0, own)).reverse();
 }
 
-export function Thread({ one, thread }: { one: Conversation; thread: string }) {
-  const hidesHistory = useHidesHistory(one);
+export function Thread({ conversation, thread }: { conversation: Conversation; thread: string }) {
+  const hidesHistory = useHidesHistory(conversation);
   const { data } = useResource(
-    () => readEarlier(thread, one.session, hidesHistory ? "" : one.through),
-    one.session + hidesHistory,
+    () => readEarlier(thread, conversation.session, hidesHistory ? "" : conversation.through),
+    conversation.session + hidesHistory,
   );
   if (!data.value?.length) return null;
   return (
@@ -41,8 +41,8 @@ export function Thread({ one, thread }: { one: Conversation; thread: string }) {
           key={record.session}
           bare
           small
-          aria-current={one.past.value?.session === record.session ? "true" : undefined}
-          onClick={() => (one.past.value = record)}
+          aria-current={conversation.past.value?.session === record.session ? "true" : undefined}
+          onClick={() => (conversation.past.value = record)}
         >
           {shortDay(record.started)} {time(record.started)}
         </Button>

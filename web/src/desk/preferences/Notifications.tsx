@@ -19,7 +19,7 @@ const DAYS = [1, 2, 3, 4, 5, 6, 7];
 /** 1 January 2024 was a Monday. */
 const dayName = (day: number) => new Date(2024, 0, day).toLocaleDateString(pageLanguage(), { weekday: "short" });
 
-const Check = ({ label, ...input }: { label: string } & ComponentProps<"input">) => (
+const Checkbox = ({ label, ...input }: { label: string } & ComponentProps<"input">) => (
   <label class="row">
     <input type="checkbox" {...(input as object)} /> {label}
   </label>
@@ -60,12 +60,12 @@ function Settings({ current: { push_key, quiet_hours }, onClose }: { current: Ow
       onClose={onClose}
     >
       <div>
-        <Check name="push" label={t("push")} defaultChecked={!!push_key && hasPush()} disabled={!push_key || !canPush()} />
+        <Checkbox name="push" label={t("push")} defaultChecked={!!push_key && hasPush()} disabled={!push_key || !canPush()} />
         <p class="soft">{t(!push_key ? "push.off" : canPush() ? "push.hint" : "push.unsupported")}</p>
       </div>
       {account && !account.email && <p>{t("email.none")}</p>}
       <div>
-        <Check label={t("quiet")} checked={isQuiet.value} onChange={() => (isQuiet.value = !isQuiet.value)} />
+        <Checkbox label={t("quiet")} checked={isQuiet.value} onChange={() => (isQuiet.value = !isQuiet.value)} />
         <p class="soft">{t("quiet.hint")}</p>
       </div>
       {isQuiet.value && <QuietFields current={quiet_hours} />}
@@ -86,7 +86,7 @@ function QuietFields({ current }: { current: QuietHours | null }) {
       <fieldset class="quiet-days">
         <legend class="label">{t("quiet.days")}</legend>
         {DAYS.map((day) => (
-          <Check key={day} name="days" value={day} label={dayName(day)} defaultChecked={days.includes(day)} />
+          <Checkbox key={day} name="days" value={day} label={dayName(day)} defaultChecked={days.includes(day)} />
         ))}
       </fieldset>
       <Field name="zone" label={t("quiet.zone")} choices={zones.map((value) => ({ value, label: value }))} />

@@ -3,7 +3,7 @@
 import { computed, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { SavedView } from "../../api/index.ts";
-import { asked, linkTo } from "../../staff/address.ts";
+import { linkTo, urlQuery } from "../../staff/address.ts";
 import { choices } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor, retryStaff } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
@@ -20,9 +20,10 @@ const POLL_MS = 300_000;
 const saved = new Resource(async () => (await callStaff("GET /v1/agents/me/views", {})).views);
 
 /** The saved view whose filters the list has. */
-const shown = computed(() =>
+const activeView = computed(() =>
   saved.data.value?.find(
-    ({ filters }) => (filters["view"] ?? "mine") === view.value && FILTERS.every((name) => filters[name] === asked.value[name]),
+    ({ filters }) =>
+      (filters["view"] ?? "mine") === view.value && FILTERS.every((name) => filters[name] === urlQuery.value[name]),
   ),
 );
 
@@ -45,7 +46,7 @@ export function SavedViews() {
           key={`${one.unit} ${one.name}`}
           {...linkTo({ ...toView("mine"), ...one.filters })}
           title={one.name}
-          aria-current={one === shown.value ? "true" : undefined}
+          aria-current={one === activeView.value ? "true" : undefined}
         >
           {one.unit ? <ListIcon /> : <StarIcon />}
           <bdi class="cut">{one.name}</bdi>
@@ -58,7 +59,7 @@ export function SavedViews() {
 /** Saves the list's filters, or deletes the view that already has them. */
 export function SaveView() {
   const isOpen = useSignal(false);
-  const { value: known } = shown;
+  const { value: known } = activeView;
   if (known?.unit && !mayShare()) return null;
   return (
     <>
@@ -73,7 +74,7 @@ export function SaveView() {
 function ViewDialog({ known, onClose }: { known: SavedView | undefined; onClose: () => void }) {
   const { busy, error, run } = useAction();
   const submit = async (fields: FormData) => {
-    const filters = { ...filtersOf(asked.value), view: view.value };
+    const filters = { ...filtersOf(urlQuery.value), view: view.value };
     const body = { name: String(fields.get("name")), unit: String(fields.get("unit") ?? "") || null, filters };
     if (known) await retryStaff("DELETE /v1/agents/me/views", { query: { name: known.name, unit: known.unit ?? "" } });
     else await retryStaff("POST /v1/agents/me/views", { body });

@@ -7,8 +7,8 @@ import { tMacro } from "../../staff/macros/i18n.ts";
 import { stepLabel, stepsOf } from "../../staff/macros/steps.ts";
 import type { Suggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
-import { FileName } from "./Attached.tsx";
-import { RESPONSES } from "./search.ts";
+import { FileName } from "./AttachedFile.tsx";
+import { RESPONSES_ID } from "./search.ts";
 
 import "./responses.css";
 
@@ -28,26 +28,28 @@ export function Responses({ found, list, customer, channel, hasSteps }: Response
   const chosen = found[list.active];
   return (
     <div class="responses">
-      <div id={RESPONSES} role="listbox" aria-label={tDesk("responses.title")} class="found">
-        {found.map((one, row) => (
-          <div key={one.name} class="response" {...list.option(row)}>
+      <div id={RESPONSES_ID} role="listbox" aria-label={tDesk("responses.title")} class="found">
+        {found.map((response, row) => (
+          <div key={response.name} class="response" {...list.option(row)}>
             <b class="cut" dir="auto">
-              {one.shortcut ?? one.name}
+              {response.shortcut ?? response.name}
             </b>
             <span class="cut soft" dir="auto">
-              {one.text || (hasSteps && stepList(one))}
+              {response.text || (hasSteps && stepList(response))}
             </span>
           </div>
         ))}
         {!found.length && <p class="soft">{tDesk("responses.none")}</p>}
       </div>
-      {chosen && <Preview one={hasSteps ? chosen : { ...chosen, effects: undefined }} customer={customer} channel={channel} />}
+      {chosen && (
+        <Preview response={hasSteps ? chosen : { ...chosen, effects: undefined }} customer={customer} channel={channel} />
+      )}
     </div>
   );
 }
 
-function Preview({ one, customer, channel }: { one: StandardResponse } & Pick<ResponsesProps, "customer" | "channel">) {
-  const { text, content, file, effects } = one;
+function Preview({ response, customer, channel }: { response: StandardResponse } & Pick<ResponsesProps, "customer" | "channel">) {
+  const { text, content, file, effects } = response;
   const isReplaced = channel?.capabilities && fallbackOf(text, content, channel.capabilities);
   return (
     <div class="preview">
@@ -62,7 +64,7 @@ function Preview({ one, customer, channel }: { one: StandardResponse } & Pick<Re
         </div>
       )}
       {channel && <FallbackPreview channel={channel} text={text} content={content} hasFile={!!file} />}
-      {effects && <p class="small-text">{`${tMacro("macro.also")} ${stepList(one)}`}</p>}
+      {effects && <p class="small-text">{`${tMacro("macro.also")} ${stepList(response)}`}</p>}
       <p class="small-text soft how">
         <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")} <kbd>Enter</kbd> {tDesk("responses.take")}
       </p>

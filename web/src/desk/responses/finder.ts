@@ -11,7 +11,7 @@ import { callStaff } from "../../staff/index.ts";
  * If the draft's last line starts with a slash, returns the search text after the slash. Otherwise returns
  * null.
  */
-export const typedIn = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
+export const slashQuery = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
 
 /** Replaces the slash and the search text with the text of a standard response. */
 export const withResponse = (text: string, response: string): string => text.replace(/\/[^\n/]*$/, () => response);
@@ -19,11 +19,11 @@ export const withResponse = (text: string, response: string): string => text.rep
 export class Finder {
   /** The search results, or null until the first results arrive. */
   readonly found = signal<readonly StandardResponse[] | null>(null);
-  readonly at = signal(0);
+  readonly activeIndex = signal(0);
   private readonly session: string;
   private readonly channel: string;
   private typed: string | null = null;
-  private answer: Promise<void> = Promise.resolve();
+  private loading: Promise<void> = Promise.resolve();
 
   /** A conversation that has not started has only a channel. */
   constructor(session: string, channel = "") {
@@ -32,21 +32,21 @@ export class Finder {
   }
 
   /** Searches for the given text. Passing null ends the search. Results are not cached. */
-  look(typed: string | null): void {
+  search(typed: string | null): void {
     if (typed === this.typed) return;
     this.typed = typed;
-    this.at.value = 0;
+    this.activeIndex.value = 0;
     if (typed === null) this.found.value = null;
-    else this.answer = this.ask(typed);
+    else this.loading = this.load(typed);
   }
 
   /** Waits for the results of the latest search, and returns the highlighted standard response. */
   async take(): Promise<StandardResponse | undefined> {
-    await this.answer;
-    return this.found.value?.[this.at.value];
+    await this.loading;
+    return this.found.value?.[this.activeIndex.value];
   }
 
-  private async ask(typed: string): Promise<void> {
+  private async load(typed: string): Promise<void> {
     const asked = callStaff("GET /v1/responses", { query: { session: this.session, channel: this.channel, q: typed } });
     const { responses } = await asked.catch(() => ({ responses: [] }));
     if (typed === this.typed) this.found.value = responses;

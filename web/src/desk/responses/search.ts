@@ -6,10 +6,9 @@ import { isSend } from "../../conversation/index.ts";
 import { stepsOf } from "../../staff/macros/steps.ts";
 import { type Suggestions, useSuggestions } from "../../staff/parts/suggestions.ts";
 import type { Draft } from "../email/draft.ts";
-import { Finder, typedIn, withResponse } from "./finder.ts";
+import { Finder, slashQuery, withResponse } from "./finder.ts";
 
-/** The id of the list element. */
-export const RESPONSES = "responses";
+export const RESPONSES_ID = "responses";
 
 interface Search {
   finder: Finder;
@@ -29,8 +28,8 @@ interface SearchOptions {
 export function useSearch(session: string, draft: Draft, { isOn, takesSteps, channel = "" }: SearchOptions): Search {
   const { text, content: shown, file } = draft;
   const finder = useMemo(() => new Finder(session, channel), [session, channel]);
-  const typed = isOn ? typedIn(text.value) : null;
-  useEffect(() => finder.look(typed), [finder, typed]);
+  const typed = isOn ? slashQuery(text.value) : null;
+  useEffect(() => finder.search(typed), [finder, typed]);
   const onPick = useMemo(() => {
     let isTaking = false;
     let sends = false;
@@ -39,7 +38,7 @@ export function useSearch(session: string, draft: Draft, { isOn, takesSteps, cha
       isTaking = true;
       // Search for the current text first. The effect above runs only after a render, so the latest search
       // may lack the last character that the agent typed.
-      finder.look(typedIn(text.peek()));
+      finder.search(slashQuery(text.peek()));
       const response = await finder.take();
       if (response)
         batch(() => {
@@ -60,8 +59,8 @@ export function useSearch(session: string, draft: Draft, { isOn, takesSteps, cha
     };
   }, [finder, text, shown, file, isOn]);
   const count = finder.found.value?.length ?? 0;
-  const list = useSuggestions({ id: RESPONSES, count, at: finder.at, picks: isSend, onPick, followsPointer: true });
+  const list = useSuggestions({ id: RESPONSES_ID, count, at: finder.activeIndex, picks: isSend, onPick, followsPointer: true });
   const onKey = (key: KeyboardEvent): boolean =>
-    isOn && typedIn(text.peek()) !== null && finder.found.peek()?.length !== 0 && list.onKey(key);
+    isOn && slashQuery(text.peek()) !== null && finder.found.peek()?.length !== 0 && list.onKey(key);
   return { finder, list, onKey };
 }

@@ -7,10 +7,10 @@ import type { Conversation } from "../state/conversation.ts";
 
 const HOUR_MS = 3_600_000;
 
-export const isLast = ({ kind }: Step): boolean => kind === "snooze" || kind === "complete";
+export const isFinalStep = ({ kind }: Step): boolean => kind === "snooze" || kind === "complete";
 
-export const isImpossible = (one: Conversation, step: Step): boolean =>
-  isUnknown(step, one.facts.value.unit) || (step.kind === "snooze" && !one.canPark);
+export const isImpossible = (conversation: Conversation, step: Step): boolean =>
+  isUnknown(step, conversation.facts.value.unit) || (step.kind === "snooze" && !conversation.canPark);
 
 /** The minute keeps the longest snooze within the server's limit. */
 const dueOf = (hours: string) => (hours ? { due: new Date(clock.now() + Number(hours) * HOUR_MS - 60_000).toISOString() } : {});
@@ -25,18 +25,23 @@ export function fieldsOf(steps: Step[]): WholeEmail {
   return fields;
 }
 
-export function requestStep(one: Conversation, { kind, value }: Step, after = one.lastShown, hasReply = false): void {
-  if (kind === "add" || kind === "remove") one.request({ op: "tags", [kind]: [value] });
-  else if (kind === "queue" || kind === "agent") one.request({ op: "transfer", [kind]: value });
-  else if (one.isPending(kind === "snooze" ? "park" : "conclude")) return;
-  else if (kind === "snooze") one.park({ after, ...dueOf(value) });
-  else one.complete({ after, with_reply: hasReply });
+export function requestStep(
+  conversation: Conversation,
+  { kind, value }: Step,
+  after = conversation.lastShown,
+  hasReply = false,
+): void {
+  if (kind === "add" || kind === "remove") conversation.request({ op: "tags", [kind]: [value] });
+  else if (kind === "queue" || kind === "agent") conversation.request({ op: "transfer", [kind]: value });
+  else if (conversation.isPending(kind === "snooze" ? "park" : "conclude")) return;
+  else if (kind === "snooze") conversation.park({ after, ...dueOf(value) });
+  else conversation.complete({ after, with_reply: hasReply });
 }
 
 /** What restores the conversation as it is now. The server itself ends a snooze or a completion with its email. */
-export function opposites(one: Conversation, steps: Step[]): Step[] {
-  const { tags, queue, inbox } = one.facts.value;
-  const assignee: Step = { kind: "agent", value: inbox?.assignee ?? one.agent };
+export function undoSteps(conversation: Conversation, steps: Step[]): Step[] {
+  const { tags, queue, inbox } = conversation.facts.value;
+  const assignee: Step = { kind: "agent", value: inbox?.assignee ?? conversation.agent };
   return steps.flatMap(({ kind, value }): Step[] => {
     if (kind === (tags.includes(value) ? "remove" : "add")) return [{ kind: kind === "add" ? "remove" : "add", value }];
     if (kind === "queue" && inbox) return [{ kind, value: queue }, assignee];

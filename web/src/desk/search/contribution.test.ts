@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import type { RecordHead } from "../../api/index.ts";
 import { channelTitle } from "../../staff/choices.ts";
-import { combine, shareText, timeInZone } from "./contribution.ts";
+import { combineShares, shareText, timeInZone } from "./contribution.ts";
 import { append } from "./results.ts";
 
 test("the shares of two pages add up, except for a maximum", () => {
-  const sum = combine("asa", { numerator: 10_000, denominator: 1 }, { numerator: 130_000, denominator: 1 });
+  const sum = combineShares("asa", { numerator: 10_000, denominator: 1 }, { numerator: 130_000, denominator: 1 });
   expect(shareText(sum, "milliseconds")).toBe("1 min 10 s");
-  expect(combine("longest_wait", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 9 });
-  expect(combine("messages", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 14 });
+  expect(combineShares("longest_wait", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 9 });
+  expect(combineShares("messages", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 14 });
 });
 
 test("a share without a value, or a count of one, has no text", () => {

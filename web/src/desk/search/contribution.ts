@@ -7,7 +7,7 @@ import { duration } from "../../staff/time.ts";
 export type Share = Pick<Contribution, "numerator" | "denominator">;
 
 /** Joins the shares of a conversation that is listed on two pages. */
-export function combine(metric: string, one: Share, other: Share): Share {
+export function combineShares(metric: string, one: Share, other: Share): Share {
   if (metric.startsWith("longest_")) return one.numerator >= other.numerator ? one : other;
   const numerator = one.numerator + other.numerator;
   const denominator = (one.denominator ?? 0) + (other.denominator ?? 0);

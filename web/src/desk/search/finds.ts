@@ -2,18 +2,18 @@
 
 import { signal } from "@preact/signals";
 import type { ProblemDetails } from "../../api/index.ts";
-import type { Asked } from "../../staff/address.ts";
-import { signedOut } from "../../staff/index.ts";
+import type { UrlQuery } from "../../staff/address.ts";
+import { endSignIn } from "../../staff/index.ts";
 import { Problem, withRetry } from "../../transport/index.ts";
-import { append, PAGE, type Result, readPage } from "./results.ts";
-import { query, type View, viewOf } from "./search.ts";
+import { append, PAGE_SIZE, type Result, readPage } from "./results.ts";
+import { buildQuery, type View, viewOf } from "./search.ts";
 
 const SELECTED_MAX = 5000;
 
-export class Finds {
+export class SearchResults {
   readonly results = signal<readonly Result[]>([]);
   readonly state = signal<"asks" | "more" | "all" | "refused">("asks");
-  readonly refusal = signal<ProblemDetails | null>(null);
+  readonly rejection = signal<ProblemDetails | null>(null);
   /** The number of all matches, if the server counted them. */
   readonly total = signal<number | null>(null);
   /** The server stopped counting early. */
@@ -25,17 +25,17 @@ export class Finds {
   /** Whether the server is slow to respond. */
   readonly isSlow = signal(false);
   private view: View = "conversations";
-  private asked = "";
+  private queryString = "";
   private cursor: string | null = null;
-  private turn = 0;
+  private generation = 0;
 
   /** Runs a search, unless its results are already shown. */
-  async search(asked: Asked): Promise<void> {
-    const [view, next] = [viewOf(asked), query(asked).toString()];
-    if (view === this.view && next === this.asked && this.turn > 0 && this.state.peek() !== "refused") return;
+  async search(asked: UrlQuery): Promise<void> {
+    const [view, next] = [viewOf(asked), buildQuery(asked).toString()];
+    if (view === this.view && next === this.queryString && this.generation > 0 && this.state.peek() !== "refused") return;
     if (view !== this.view) this.results.value = [];
     this.view = view;
-    this.asked = next;
+    this.queryString = next;
     await this.reload();
   }
 
@@ -47,18 +47,23 @@ export class Finds {
 
   /** Updates the newest conversations without announcing it. A search and further pages keep their place. */
   async refresh(): Promise<void> {
-    const { turn } = this;
-    if (this.view !== "conversations" || this.asked || this.results.peek().length > PAGE || this.state.peek() === "asks") return;
+    const { generation: turn } = this;
+    if (
+      this.view !== "conversations" ||
+      this.queryString ||
+      this.results.peek().length > PAGE_SIZE ||
+      this.state.peek() === "asks"
+    )
+      return;
     // After an error the rows stay until the next refresh.
     const page = await readPage(this.view, new URLSearchParams(), null).catch(() => null);
-    if (!page || turn !== this.turn) return;
+    if (!page || turn !== this.generation) return;
     this.results.value = page.results;
     this.cursor = page.cursor;
     this.state.value = page.cursor ? "more" : "all";
   }
 
-  /** The next page. */
-  async more(): Promise<void> {
+  async loadMore(): Promise<void> {
     if (this.state.peek() === "more") await this.load();
   }
 
@@ -68,20 +73,20 @@ export class Finds {
   }
 
   private async load(): Promise<void> {
-    this.turn += 1;
-    const { turn, cursor, view } = this;
-    const filters = new URLSearchParams(this.asked);
+    this.generation += 1;
+    const { generation: turn, cursor, view } = this;
+    const filters = new URLSearchParams(this.queryString);
     this.state.value = "asks";
     try {
       const page = await withRetry(
         () => readPage(view, filters, cursor),
         (problem) => {
           // The index may be turned off, so retrying could go on forever.
-          if (turn !== this.turn || problem.code === "search_unavailable") throw problem;
+          if (turn !== this.generation || problem.code === "search_unavailable") throw problem;
           this.isSlow.value = true;
         },
       );
-      if (turn !== this.turn) return;
+      if (turn !== this.generation) return;
       this.results.value = append(cursor ? this.results.peek() : [], page.results, filters.get("metric") ?? "");
       if (!cursor) this.total.value = page.total ?? null;
       if (!cursor) this.isMinimum.value = page.total_is_minimum ?? false;
@@ -89,20 +94,20 @@ export class Finds {
       this.completeFrom.value = page.complete_from ?? "";
       this.cursor = page.cursor;
       this.state.value = page.cursor ? "more" : "all";
-      this.refusal.value = null;
+      this.rejection.value = null;
     } catch (problem) {
-      if (!(problem instanceof Problem) || turn !== this.turn) return;
-      if (problem.status === 401) signedOut(problem.code);
-      this.refusal.value = problem.details;
+      if (!(problem instanceof Problem) || turn !== this.generation) return;
+      if (problem.status === 401) endSignIn(problem.code);
+      this.rejection.value = problem.details;
       this.results.value = [];
       this.completeFrom.value = "";
       this.unlisted.value = 0;
       this.state.value = "refused";
     } finally {
-      if (turn === this.turn) this.isSlow.value = false;
+      if (turn === this.generation) this.isSlow.value = false;
     }
   }
 }
 
 /** The search that the view All shows. */
-export const shownFinds = signal<Finds | null>(null);
+export const shownResults = signal<SearchResults | null>(null);

@@ -2,12 +2,12 @@
 
 import type { FoundItem, RecordHead } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
-import { combine, type Share } from "./contribution.ts";
+import { combineShares, type Share } from "./contribution.ts";
 import type { View } from "./search.ts";
 
-export const PAGE = 50;
+export const PAGE_SIZE = 50;
 /** The server reads each transcript of a text search. */
-const SEARCH_PAGE = 20;
+const SEARCH_PAGE_SIZE = 20;
 
 export type Result = { id: string } & ({ head: RecordHead; share?: Share } | { found: FoundItem });
 
@@ -22,7 +22,7 @@ export interface Page {
 }
 
 export async function readPage(view: View, filters: URLSearchParams, cursor: string | null): Promise<Page> {
-  const paging = { limit: filters.has("q") ? SEARCH_PAGE : PAGE, ...(cursor ? { cursor } : {}) };
+  const paging = { limit: filters.has("q") ? SEARCH_PAGE_SIZE : PAGE_SIZE, ...(cursor ? { cursor } : {}) };
   const query = { ...Object.fromEntries(filters), ...paging };
   const bounded = { ...query, exact_total: false };
   switch (view) {
@@ -49,7 +49,7 @@ export function append(earlier: readonly Result[], page: readonly Result[], metr
     const known = all.get(result.id);
     if (!known) all.set(result.id, result);
     else if ("head" in known && known.share && "head" in result && result.share) {
-      all.set(result.id, { ...known, share: combine(metric, known.share, result.share) });
+      all.set(result.id, { ...known, share: combineShares(metric, known.share, result.share) });
     }
   }
   // The server orders a figure's conversations by the quarter hour in which they count, but rows show their start.

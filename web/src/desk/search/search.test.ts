@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { contactOf, fromDay, isBackwards, query, toDay, without } from "./search.ts";
+import { buildQuery, contactOf, fromDay, isBackwards, toDay, withoutFilter } from "./search.ts";
 
 test("a chosen day survives the URL, and the last day is included", () => {
   expect(toDay("from", fromDay("from", "2026-12-01"))).toBe("2026-12-01");
@@ -14,12 +14,12 @@ test("a contact search detects its attribute, and keeps plus signs", () => {
   expect(contactOf("+49 30 123456")).toEqual(["phone", "+49 30 123456"]);
   expect(contactOf("Cora")).toEqual(["name", "Cora"]);
   expect(contactOf("order = 48213")).toEqual(["order", "48213"]);
-  expect(query({ contact: "+4930123456" }).toString()).toBe("contact.phone=%2B4930123456");
+  expect(buildQuery({ contact: "+4930123456" }).toString()).toBe("contact.phone=%2B4930123456");
 });
 
 test("only known filters are sent to the server", () => {
-  expect(query({ agent: "ann", session: "x", state: "" }).toString()).toBe("agent=ann");
-  expect(query({ from: "2026-12-01" }).get("from")).toBe(fromDay("from", "2026-12-01"));
+  expect(buildQuery({ agent: "ann", session: "x", state: "" }).toString()).toBe("agent=ann");
+  expect(buildQuery({ from: "2026-12-01" }).get("from")).toBe(fromDay("from", "2026-12-01"));
 });
 
 test("a reversed period is detected, but a single day is valid", () => {
@@ -30,13 +30,13 @@ test("a reversed period is detected, but a single day is valid", () => {
 
 test("tags are sent together and removed one by one", () => {
   const asked = { q: '"a&b"', tag: "vip,refund" };
-  expect(query(asked).toString()).toBe("q=%22a%26b%22&tag=vip%2Crefund");
-  expect(without(asked, "tag", "vip")).toEqual({ tag: "refund" });
-  expect(without(asked, "q", asked.q)).toEqual({ q: "" });
+  expect(buildQuery(asked).toString()).toBe("q=%22a%26b%22&tag=vip%2Crefund");
+  expect(withoutFilter(asked, "tag", "vip")).toEqual({ tag: "refund" });
+  expect(withoutFilter(asked, "q", asked.q)).toEqual({ q: "" });
 });
 
 test("each view sends only its own filters, and a report's days stay in its zone", () => {
-  expect(query({ tab: "items", q: "lid", agent: "ann" }).toString()).toBe("q=lid");
+  expect(buildQuery({ tab: "items", q: "lid", agent: "ann" }).toString()).toBe("q=lid");
   const figure = { metric: "answered", label: "Answered", from: "2026-03-29", zone: "UTC", q: "lid" };
-  expect(query(figure).toString()).toBe("metric=answered&from=2026-03-29&zone=UTC");
+  expect(buildQuery(figure).toString()).toBe("metric=answered&from=2026-03-29&zone=UTC");
 });

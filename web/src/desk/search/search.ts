@@ -1,6 +1,6 @@
 /** Pure functions that convert search filters between the form, the page's URL and the API query. */
 
-import type { Asked } from "../../staff/address.ts";
+import type { UrlQuery } from "../../staff/address.ts";
 
 /**
  * What the page lists: `conversations`, other interactions (`items`), or a drill-down into one number of a
@@ -20,24 +20,24 @@ export type Filter = (typeof FILTERS)[View][number];
 
 export const DEADLINES = ["first", "next", "idle", "none"] as const;
 /** The channel of a web chat. */
-export const WEB = "web";
+export const WEB_CHANNEL = "web";
 
-export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
+export const viewOf = ({ metric, tab }: UrlQuery): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
 
 /** The report's time zone in the `figure` view, or an empty string in other views. */
-export const reportZone = (asked: Asked): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
+export const reportZone = (asked: UrlQuery): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
 
 /** Splits the comma-separated `tag` filter into distinct tags. */
-export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
+export const tagsOf = ({ tag = "" }: UrlQuery): string[] => [...new Set(tag.split(","))].filter(Boolean);
 
 /** The active filters of the view, with one entry for each tag. */
-export function filterValues(asked: Asked): [Filter, string][] {
+export function filterValues(asked: UrlQuery): [Filter, string][] {
   const values = (filter: Filter) => (filter === "tag" ? tagsOf(asked) : [asked[filter] ?? ""].filter(Boolean));
   return FILTERS[viewOf(asked)].flatMap((filter) => values(filter).map((value): [Filter, string] => [filter, value]));
 }
 
 /** Returns a URL query update that clears one filter. For the `tag` filter, removes only the given tag. */
-export function without(asked: Asked, filter: Filter, value: string): Asked {
+export function withoutFilter(asked: UrlQuery, filter: Filter, value: string): UrlQuery {
   const remaining = filter === "tag" ? tagsOf(asked).filter((tag) => tag !== value) : [];
   return { [filter]: remaining.join(",") };
 }
@@ -50,10 +50,10 @@ const DAY = /^\d{4}-\d{2}-\d{2}$/;
 export const isDay = (text: string): boolean => DAY.test(text);
 
 /** The start of a day such as `2026-12-24` in the user's time zone; null for an invalid date. */
-function midnight(day: string, later = 0): Date | null {
+function midnight(day: string, daysLater = 0): Date | null {
   if (!DAY.test(day)) return null;
   const [year = 0, month = 0, date = 0] = day.split("-").map(Number);
-  const at = new Date(year, month - 1, date + later);
+  const at = new Date(year, month - 1, date + daysLater);
   return Number.isNaN(at.getTime()) ? null : at;
 }
 
@@ -67,7 +67,7 @@ export function dayOf(at: Date): string {
  * Formats a time with its UTC offset, such as "2026-12-24T00:00:00+01:00". With the offset, a shared link
  * returns the same results in every time zone.
  */
-function moment(at: Date): string {
+function isoWithOffset(at: Date): string {
   const two = (part: number) => String(Math.floor(part)).padStart(2, "0");
   const offset = -at.getTimezoneOffset();
   const zone = `${offset < 0 ? "-" : "+"}${two(Math.abs(offset) / 60)}:${two(Math.abs(offset) % 60)}`;
@@ -80,13 +80,13 @@ function moment(at: Date): string {
  */
 export function fromDay(filter: "from" | "to", day: string): string {
   const at = midnight(day, filter === "to" ? 1 : 0);
-  return at ? moment(at) : "";
+  return at ? isoWithOffset(at) : "";
 }
 
 /** Converts a timestamp from the URL to a day for the form. */
-export function toDay(filter: "from" | "to", said: string): string {
-  if (DAY.test(said)) return said;
-  const at = new Date(said);
+export function toDay(filter: "from" | "to", value: string): string {
+  if (DAY.test(value)) return value;
+  const at = new Date(value);
   if (Number.isNaN(at.getTime())) return "";
   return dayOf(filter === "to" ? new Date(at.getTime() - 1) : at);
 }
@@ -97,26 +97,26 @@ export function toDay(filter: "from" | "to", said: string): string {
  * digits, and `name` for anything else.
  */
 export function contactOf(text: string): [key: string, value: string] {
-  const said = text.trim();
-  const [, key, value] = said.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
+  const trimmed = text.trim();
+  const [, key, value] = trimmed.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
   if (key && value) return [key, value];
-  if (said.includes("@")) return ["email", said];
-  return /^[+\d][\d\s()/-]{4,}$/.test(said) ? ["phone", said] : ["name", said];
+  if (trimmed.includes("@")) return ["email", trimmed];
+  return /^[+\d][\d\s()/-]{4,}$/.test(trimmed) ? ["phone", trimmed] : ["name", trimmed];
 }
 
 /**
  * Builds the query string of the API request for the current view. Days are interpreted in the user's time
  * zone. In the `figure` view, the `zone` filter sets the time zone instead.
  */
-export function query(asked: Asked): URLSearchParams {
+export function buildQuery(asked: UrlQuery): URLSearchParams {
   const out = new URLSearchParams();
   const isLocal = viewOf(asked) !== "figure";
   for (const filter of FILTERS[viewOf(asked)]) {
     const value = asked[filter];
     if (!value) continue;
     if (filter === "contact") {
-      const [key, said] = contactOf(value);
-      out.set(`contact.${key}`, said);
+      const [key, attribute] = contactOf(value);
+      out.set(`contact.${key}`, attribute);
     } else if (isLocal && DAY.test(value) && (filter === "from" || filter === "to")) out.set(filter, fromDay(filter, value));
     else out.set(filter, value);
   }
@@ -124,6 +124,6 @@ export function query(asked: Asked): URLSearchParams {
 }
 
 /** Whether the period ends before it starts. */
-export function isBackwards({ from, to }: Asked): boolean {
+export function isBackwards({ from, to }: UrlQuery): boolean {
   return !!from && !!to && Date.parse(to) <= Date.parse(from) && !(DAY.test(to) && to === from);
 }

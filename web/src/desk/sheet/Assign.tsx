@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { Operation } from "../../api/index.ts";
 import { agentName, choices, serviceOf } from "../../staff/choices.ts";
 import { useAvailability } from "../../staff/colleagues.tsx";
-import { type Choice, find } from "../../staff/parts/Choose.tsx";
+import { type Choice, filterChoices } from "../../staff/parts/Combobox.tsx";
 import { Menu, toggleMenu } from "../../staff/parts/Menu.tsx";
 import { Button, PersonIcon } from "../../ui/index.tsx";
 import { transferTargets } from "../collaboration/invitees.ts";
@@ -12,10 +12,10 @@ import { teamOf } from "../collaboration/mentions.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Facts } from "../state/facts.ts";
-import { TRANSFER } from "./Transfer.tsx";
+import { TRANSFER_MENU_ID } from "./Transfer.tsx";
 
 /** Rows shown at once; typing finds the others. */
-const SHOWN = 30;
+const ROWS_MAX = 30;
 
 type Target = Choice & { request: Operation };
 
@@ -40,21 +40,21 @@ function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
   ];
 }
 
-export function Assign({ one, me }: { one: Conversation; me: string }) {
+export function Assign({ conversation, me }: { conversation: Conversation; me: string }) {
   const text = useSignal("");
   const isOpen = useSignal(false);
-  const empty = useAvailability(text.value, isOpen.value, one.facts.value.unit);
-  const assignee = one.facts.value.inbox?.assignee;
-  const all = targetsOf(one.facts.value, me);
-  const found = find(all, text.value).slice(0, SHOWN);
+  const emptyText = useAvailability(text.value, isOpen.value, conversation.facts.value.unit);
+  const assignee = conversation.facts.value.inbox?.assignee;
+  const all = targetsOf(conversation.facts.value, me);
+  const found = filterChoices(all, text.value).slice(0, ROWS_MAX);
   return (
     <Menu
-      id={TRANSFER}
+      id={TRANSFER_MENU_ID}
       class="assign"
       label={tDesk("assign.title")}
       text={assignee ? agentName(assignee) : tDesk("assign.go")}
       icon={PersonIcon}
-      worded
+      showsLabel
       onToggle={(open) => {
         isOpen.value = open;
         if (!open) text.value = "";
@@ -67,19 +67,19 @@ export function Assign({ one, me }: { one: Conversation; me: string }) {
         value={text.value}
         onInput={({ currentTarget }) => (text.value = currentTarget.value)}
         onKeyDown={(key) => {
-          const [best] = find(all, key.currentTarget.value);
+          const [best] = filterChoices(all, key.currentTarget.value);
           if (key.key !== "Enter" || key.isComposing || !best) return;
           key.preventDefault();
-          toggleMenu(TRANSFER);
-          one.request(best.request);
+          toggleMenu(TRANSFER_MENU_ID);
+          conversation.request(best.request);
         }}
       />
       {found.map(({ label, status, request }) => (
-        <Button key={JSON.stringify(request)} bare onClick={() => one.request(request)}>
+        <Button key={JSON.stringify(request)} bare onClick={() => conversation.request(request)}>
           <bdi class="cut">{label}</bdi> <span class="soft small-text">{status}</span>
         </Button>
       ))}
-      {found.length === 0 && <p class="soft">{empty}</p>}
+      {found.length === 0 && <p class="soft">{emptyText}</p>}
     </Menu>
   );
 }

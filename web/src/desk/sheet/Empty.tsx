@@ -7,20 +7,20 @@ import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { offerTitle } from "../list/Offer.tsx";
-import { counts } from "../list/Views.tsx";
+import { viewCounts } from "../list/Views.tsx";
 import type { Desk } from "../state/desk.ts";
 import { Back } from "./Header.tsx";
 
 export function Empty({ desk }: { desk: Desk }) {
-  const isReady = desk.own.value?.state === "ready";
-  const waits = desk.lists.listed.value.length > 0 || Object.values(counts(desk)).some(Boolean);
+  const isReady = desk.agentState.value?.state === "ready";
+  const hasWork = desk.lists.listed.value.length > 0 || Object.values(viewCounts(desk)).some(Boolean);
   const queued = desk.board.value?.queues.reduce((sum, { waiting }) => sum + waiting, 0);
   const [offer] = desk.offers.value;
   if (offer) {
     return (
       <section class="sheet wide" aria-label={tDesk("empty.title")}>
         <div class="empty">
-          <Kelp />
+          <KelpDrawing />
           <h2>{offerTitle(offer, "title.offer")}</h2>
           <p>{tDesk("empty.offer", { key: keyOf("accept") })}</p>
         </div>
@@ -30,19 +30,19 @@ export function Empty({ desk }: { desk: Desk }) {
   return (
     <section class="sheet wide" aria-label={tDesk("empty.title")}>
       <div class="empty">
-        <Kelp />
+        <KelpDrawing />
         <h2>
           {queued
             ? tDesk("empty.queued", { count: queued })
-            : tDesk(waits || queued === undefined ? "empty.some" : "empty.nobody")}
+            : tDesk(hasWork || queued === undefined ? "empty.some" : "empty.nobody")}
         </h2>
         <p>{tDesk(isReady ? "empty.ready" : "empty.notReady")}</p>
-        {!isReady && desk.own.value && (
+        {!isReady && desk.agentState.value && (
           <Button
             primary
             onClick={() => {
               allowNotifications();
-              void desk.go("ready");
+              void desk.setAvailability("ready");
             }}
           >
             {tDesk("own.go")}
@@ -81,7 +81,7 @@ export function Unopened({ desk, session }: { desk: Desk; session: string }) {
   );
 }
 
-const Kelp = () => (
+const KelpDrawing = () => (
   <svg class="kelp" viewBox="0 0 320 190" width="320" height="190" aria-hidden="true">
     <path class="sea" d="M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5" />
     <path

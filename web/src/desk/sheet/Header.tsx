@@ -18,14 +18,14 @@ import type { Desk } from "../state/desk.ts";
 import { isServing } from "../state/facts.ts";
 import { isNarrow } from "../state/view.ts";
 import { Assign } from "./Assign.tsx";
-import { Complete } from "./Finish.tsx";
-import { More } from "./More.tsx";
+import { Complete } from "./FinishForm.tsx";
+import { MoreMenu } from "./MoreMenu.tsx";
 import { Transfer } from "./Transfer.tsx";
 
 /** Returns to the list on a phone. */
 export function Back({ desk }: { desk: Desk }) {
   const waiting = desk.order.value.waiting.length;
-  if (desk.only) return null;
+  if (desk.onlySession) return null;
   return (
     <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={() => desk.choose(null, false)}>
       <RightIcon class="back-arrow" />
@@ -34,10 +34,11 @@ export function Back({ desk }: { desk: Desk }) {
   );
 }
 
-export const hasSubject = (one: Conversation): boolean => viewOf(one.model).value.isEmail && !!one.facts.value.data[SUBJECT];
+export const hasSubject = (conversation: Conversation): boolean =>
+  viewOf(conversation.model).value.isEmail && !!conversation.facts.value.data[SUBJECT];
 
-export function Reference({ one }: { one: Conversation }) {
-  const reference = one.facts.value.data[REFERENCE];
+export function Reference({ conversation }: { conversation: Conversation }) {
+  const reference = conversation.facts.value.data[REFERENCE];
   if (!reference) return null;
   return (
     <bdi class="reference soft" title={tDesk("sheet.reference")}>
@@ -46,42 +47,42 @@ export function Reference({ one }: { one: Conversation }) {
   );
 }
 
-export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation; onPerson: () => void }) {
-  const { phase, invitedAs, inbox, isClosed, data } = one.facts.value;
-  const serves = isServing(one.facts.value);
-  const { value: events } = one.model.events;
+export function Header({ desk, conversation, onPerson }: { desk: Desk; conversation: Conversation; onPerson: () => void }) {
+  const { phase, invitedAs, inbox, isClosed, data } = conversation.facts.value;
+  const serves = isServing(conversation.facts.value);
+  const { value: events } = conversation.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
   const isForward = events[0]?.type === "created" && !!events[0].forwarded_from;
   const forward = {
     name: "",
     identifiers: [],
     channel: channelName(events),
-    forward: { model: one.model, subject: data[SUBJECT] ?? "", through: one.through },
+    forward: { model: conversation.model, subject: data[SUBJECT] ?? "", through: conversation.through },
   };
   // On a phone the list is hidden, and with it the button that had the focus.
   const name = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (isNarrow() && !desk.only && !(document.activeElement as HTMLElement | null)?.offsetParent) name.current?.focus();
-  }, [one]);
+    if (isNarrow() && !desk.onlySession && !(document.activeElement as HTMLElement | null)?.offsetParent) name.current?.focus();
+  }, [conversation]);
   return (
     <header>
       <Back desk={desk} />
       <div class="grow">
         <h2 class="cut" dir="auto" tabIndex={-1} ref={name}>
-          {one.name}
+          {conversation.name}
         </h2>
-        {!hasSubject(one) && (
+        {!hasSubject(conversation) && (
           <p class="topic cut" dir="auto" title={topic}>
             {topic}
           </p>
         )}
       </div>
-      {hasSubject(one) && (
+      {hasSubject(conversation) && (
         <div class="subject">
           <p class="topic grow" dir="auto" title={topic}>
             {topic}
           </p>
-          <Reference one={one} />
+          <Reference conversation={conversation} />
         </div>
       )}
       <div class="actions">
@@ -92,7 +93,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             icon={AddPersonIcon}
             iconLabel={tDesk("invite.go")}
             title={tDesk("invite.long")}
-            onClick={() => (one.dialog.value = "invite")}
+            onClick={() => (conversation.dialog.value = "invite")}
           />
         )}
         {serves && startableChannels(choices.value?.channels, forward).length > 0 && (
@@ -111,24 +112,32 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             icon={MergeIcon}
             iconLabel={tInbox("merge")}
             title={tInbox("merge.title")}
-            onClick={() => (one.dialog.value = "merge")}
+            onClick={() => (conversation.dialog.value = "merge")}
           />
         )}
-        {serves && inbox && <Assign one={one} me={desk.agent} />}
-        {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && <Transfer one={one} />}
-        {one.canPark && <Park one={one} />}
+        {serves && inbox && <Assign conversation={conversation} me={desk.agent} />}
+        {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && (
+          <Transfer conversation={conversation} />
+        )}
+        {conversation.canPark && <Park conversation={conversation} />}
         {serves && inbox && (
-          <Button bare small icon={BlockIcon} aria-label={tDesk("finish.spam")} onClick={() => one.complete({ spam: true })}>
+          <Button
+            bare
+            small
+            icon={BlockIcon}
+            aria-label={tDesk("finish.spam")}
+            onClick={() => conversation.complete({ spam: true })}
+          >
             {tInbox("spam")}
           </Button>
         )}
-        {serves && <Complete one={one} />}
+        {serves && <Complete conversation={conversation} />}
         {phase === "open" && invitedAs && (
-          <Button small onClick={() => one.leave()}>
+          <Button small onClick={() => conversation.leave()}>
             {tDesk(`colleague.leave.${invitedAs}`)}
           </Button>
         )}
-        {phase === "open" && !invitedAs && !inbox && <More one={one} isServing={serves} />}
+        {phase === "open" && !invitedAs && !inbox && <MoreMenu conversation={conversation} isServing={serves} />}
       </div>
       <Button small class="fold" icon={DeskIcon} iconLabel={tDesk("person.title")} onClick={onPerson} />
     </header>

@@ -1,7 +1,7 @@
 /** Event texts of the desk. Omits the agent's own actions, and states that the page shows elsewhere. */
 
 import type { DescribeEvent } from "../../conversation/index.ts";
-import { resultName } from "../../staff/choices.ts";
+import { dispositionTitle } from "../../staff/choices.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { me } from "../../staff/index.ts";
 
@@ -23,7 +23,7 @@ export const describeOnDesk: DescribeEvent = (event, model) => {
     case "concluded":
       return event.agent === me.value?.agent ? null : describeWithNames(event, model);
     case "disposition":
-      return describeWithNames({ ...event, code: resultName(event.code) }, model);
+      return describeWithNames({ ...event, code: dispositionTitle(event.code) }, model);
     default:
       return describeWithNames(event, model);
   }

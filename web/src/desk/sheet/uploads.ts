@@ -1,23 +1,24 @@
 /** Uploads the files of a draft. They stay in the browser until they are stored or dismissed, and a reload resumes them. */
 
-import type { Guard, Upload } from "../../conversation/files/files.ts";
+import type { ReplyGuard, Upload } from "../../conversation/files/files.ts";
 import { type DraftFile, readFile, sweepFiles } from "../../staff/draftFiles.ts";
 import type { Conversation } from "../state/conversation.ts";
 
 /** The file's id is also the upload's, so the server recognizes one that it has already stored. */
-export type Queued = DraftFile & { audience: string; guard?: Guard; response?: string };
+export type QueuedFile = DraftFile & { audience: string; guard?: ReplyGuard; response?: string };
 
-const queued = (one: Conversation): Queued[] => JSON.parse(one.draft("uploads").value || "[]");
-const store = (one: Conversation, all: Queued[]) => (one.draft("uploads").value = all.length ? JSON.stringify(all) : "");
+const queuedFiles = (conversation: Conversation): QueuedFile[] => JSON.parse(conversation.draft("uploads").value || "[]");
+const storeQueue = (conversation: Conversation, all: QueuedFile[]) =>
+  (conversation.draft("uploads").value = all.length ? JSON.stringify(all) : "");
 
-async function uploadOf({ size, name, ...rest }: Queued): Promise<Upload> {
+async function uploadOf({ size, name, ...rest }: QueuedFile): Promise<Upload> {
   const file = rest.response ? new File([], name) : await readFile({ id: rest.id, name, size });
   const lost = !file && { error: { code: "file_gone", status: 410 } as const };
-  return { ...rest, kept: rest.id, file: file ?? new File([], name), sent: 0, ...lost };
+  return { ...rest, kept: rest.id, file: file ?? new File([], name), sentBytes: 0, ...lost };
 }
 
-async function start(one: Conversation, added: Queued[]): Promise<void> {
-  const { files } = one.model;
+async function start(conversation: Conversation, added: QueuedFile[]): Promise<void> {
+  const { files } = conversation.model;
   if (!files || !added.length) return;
   files.enqueue(await Promise.all(added.map(uploadOf)));
   let running = added.map(({ id }) => id);
@@ -25,9 +26,9 @@ async function start(one: Conversation, added: Queued[]): Promise<void> {
     const ended = running.filter((id) => !uploads.some(({ kept }) => kept === id));
     if (!ended.length) return;
     running = running.filter((id) => !ended.includes(id));
-    store(
-      one,
-      queued(one).filter(({ id }) => !ended.includes(id)),
+    storeQueue(
+      conversation,
+      queuedFiles(conversation).filter(({ id }) => !ended.includes(id)),
     );
     void sweepFiles();
     if (!running.length) unsubscribe();
@@ -35,9 +36,9 @@ async function start(one: Conversation, added: Queued[]): Promise<void> {
 }
 
 /** Resolves once they are among the model's uploads. */
-export function upload(one: Conversation, added: Queued[]): Promise<void> {
-  store(one, [...queued(one), ...added]);
-  return start(one, added);
+export function upload(conversation: Conversation, added: QueuedFile[]): Promise<void> {
+  storeQueue(conversation, [...queuedFiles(conversation), ...added]);
+  return start(conversation, added);
 }
 
-export const resumeUploads = (one: Conversation): Promise<void> => start(one, queued(one));
+export const resumeUploads = (conversation: Conversation): Promise<void> => start(conversation, queuedFiles(conversation));

@@ -21,18 +21,18 @@ const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, LANGUAGE_GUESS, "system.l
 
 interface ContactProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
   /** Sections between the profile and the history. */
   children: ComponentChildren;
 }
 
-export function Contact({ desk, one, children }: ContactProps) {
-  const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed, inbox } = one.facts.value;
-  const { session } = one;
+export function Contact({ desk, conversation, children }: ContactProps) {
+  const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed, inbox } = conversation.facts.value;
+  const { session } = conversation;
   // An agent reads a contact only through a conversation that is assigned to them.
-  const isOwn = one.through !== "";
+  const isOwn = conversation.through !== "";
   const through = isOwn || !isSupervisor.value ? session : "";
-  const hidesHistory = useHidesHistory(one);
+  const hidesHistory = useHidesHistory(conversation);
   const mayOpen = isSupervisor.value || (isOwn && !isClosed && !hidesHistory);
   const revision = `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`;
   // A conversation without a link is its own contact.
@@ -50,31 +50,31 @@ export function Contact({ desk, one, children }: ContactProps) {
       contact={contact}
       conversation={{
         session,
-        name: one.name,
+        name: conversation.name,
         unit,
         attributes,
         hidden: ["language"],
         isOwnStart: hidesHistory && !mayOpen,
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
-      status={<Verification facts={one.facts.value} />}
+      status={<Verification facts={conversation.facts.value} />}
       actions={<NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />}
       rareActions={
         !invitedAs &&
         (phase !== "reading" || isSupervisor.value) && (
-          <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
+          <BlockControl session={session} name={conversation.name} isOnChannel={channel !== ""} revision={isClosed} />
         )
       }
       sections={children}
       readOnly={!isOwn && !isSupervisor.value}
-      selected={one.past.value?.session}
+      selected={conversation.past.value?.session}
       onOpen={(record) => {
-        if (through) one.past.value = record;
+        if (through) conversation.past.value = record;
         else desk.choose(record.session);
       }}
     >
       {address && <Attribute name="channel" value={bareAddress(address)} />}
-      <Language one={one} />
+      <Language conversation={conversation} />
       {Object.entries(data).map(
         ([key, value]) => !SHOWN_ELSEWHERE.includes(key) && <Attribute key={key} name={key} value={value} />,
       )}

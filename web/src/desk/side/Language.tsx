@@ -12,24 +12,24 @@ const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th
 
 const chosenIn = (data: Record<string, string> = {}) => (data[LANGUAGE] !== data[LANGUAGE_GUESS] && data[LANGUAGE]) || "";
 
-export function Language({ one }: { one: Conversation }) {
-  const { value: facts } = one.facts;
+export function Language({ conversation }: { conversation: Conversation }) {
+  const { value: facts } = conversation.facts;
   const label = tDesk("language.title");
   if (facts.phase !== "open" || facts.audience !== "all") {
     return languageOf(facts) ? <Fact label={label}>{languageName(languageOf(facts))}</Fact> : null;
   }
   const inferred = chosenIn(facts.data) ? inferredLanguage(facts) : languageOf(facts);
   // The control shows a choice at once, and returns to the stored one if the server rejects it.
-  const pending = one.model.outbox.value.findLast(({ frame, state }) => frame.op === "data" && state !== "refused");
+  const pending = conversation.model.outbox.value.findLast(({ frame, state }) => frame.op === "data" && state !== "refused");
   const data = pending ? (pending.frame["set"] as Record<string, string> | undefined) : facts.data;
   return (
     <Fact label={label}>
       <LanguageSelect
         label={label}
-        none={inferred ? tContact("language.inferred", { name: languageName(inferred) }) : tContact("language.unknown")}
+        emptyLabel={inferred ? tContact("language.inferred", { name: languageName(inferred) }) : tContact("language.unknown")}
         chosen={chosenIn(data)}
         onChoose={(code) =>
-          one.request({
+          conversation.request({
             op: "data",
             ...(code ? { set: { [LANGUAGE]: code }, remove: [LANGUAGE_GUESS] } : { remove: [LANGUAGE] }),
           })
@@ -42,19 +42,19 @@ export function Language({ one }: { one: Conversation }) {
 interface LanguageSelectProps {
   label: string;
   /** The text of an option without a language. */
-  none?: string;
+  emptyLabel?: string;
   chosen: string;
   onChoose: (code: string) => void;
 }
 
-export function LanguageSelect({ label, none, chosen, onChoose }: LanguageSelectProps) {
+export function LanguageSelect({ label, emptyLabel, chosen, onChoose }: LanguageSelectProps) {
   const options = useMemo(() => {
     const codes = [...new Set([chosen, ...CUSTOMER_LANGUAGES, ...MORE_LANGUAGES])].filter(Boolean);
     return codes.map((code) => ({ code, name: languageName(code) })).sort((a, b) => a.name.localeCompare(b.name));
   }, [chosen, language.value]);
   return (
     <select class="field" aria-label={label} value={chosen} onChange={({ currentTarget }) => onChoose(currentTarget.value)}>
-      {none && <option value="">{none}</option>}
+      {emptyLabel && <option value="">{emptyLabel}</option>}
       {options.map(({ code, name }) => (
         <option key={code} value={code}>
           {name}

@@ -2,24 +2,24 @@
 
 import { Attribute } from "../../contacts/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { tint } from "../../staff/parts/tint.ts";
+import { tintClass } from "../../staff/parts/tint.ts";
 import { Avatar, UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { isVerified } from "../state/customer.ts";
 import type { Facts } from "../state/facts.ts";
 
-export function Person({ one }: { one: Conversation }) {
-  const { nick, contact, data } = one.facts.value;
-  const { name } = one;
+export function Person({ conversation }: { conversation: Conversation }) {
+  const { nick, contact, data } = conversation.facts.value;
+  const { name } = conversation;
   const details = Object.entries(contact).filter(([key, value]) => key !== "name" || value !== nick);
   return (
     <section class="contact-section">
       <div class="row who">
-        <Avatar name={name} class={`big ${tint(name)}`} />
+        <Avatar name={name} class={`big ${tintClass(name)}`} />
         <div class="grow">
           <h2 dir="auto">{name}</h2>
-          <Verification facts={one.facts.value} />
+          <Verification facts={conversation.facts.value} />
         </div>
       </div>
       <dl class="facts">

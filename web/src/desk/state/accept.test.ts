@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { OfferDetails } from "../../api/index.ts";
-import { ask } from "../../staff/address.ts";
+import { updateQuery } from "../../staff/address.ts";
 import { me } from "../../staff/me.ts";
 import { sendReply } from "../sheet/reply.ts";
 import { Desk } from "./desk.ts";
@@ -29,7 +29,7 @@ const stored = () => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]
 
 beforeEach(() => {
   vi.useFakeTimers();
-  ask({ open: "" });
+  updateQuery({ open: "" });
   localStorage.clear();
   sessionStorage.clear();
   vi.stubGlobal("WebSocket", Socket);

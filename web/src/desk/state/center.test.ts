@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
-import { type Facts, follow, isOverdue, isServing, NOTHING, withWait } from "./facts.ts";
+import { applyEvent, EMPTY_FACTS, type Facts, isOverdue, isServing, withWait } from "./facts.ts";
 
 type Loose = { type: Event["type"]; [field: string]: unknown };
 
 /** The facts for `agent` after each event. */
 function history(agent: string, events: readonly Loose[]): Facts[] {
-  let facts = NOTHING;
+  let facts = EMPTY_FACTS;
   return events.map((event, index) => {
-    facts = follow(facts, { seq: index + 1, at: `t${index + 1}`, ...event } as Event, agent);
+    facts = applyEvent(facts, { seq: index + 1, at: `t${index + 1}`, ...event } as Event, agent);
     return facts;
   });
 }
 
-const factsOf = (agent: string, ...events: Loose[]): Facts => history(agent, events).at(-1) ?? NOTHING;
+const factsOf = (agent: string, ...events: Loose[]): Facts => history(agent, events).at(-1) ?? EMPTY_FACTS;
 const joins = (party: number, agent: string, audience = "all"): Loose => ({
   type: "joined",
   party: { party, role: "agent", agent, nick: agent, audience },
@@ -67,7 +67,7 @@ describe("a consultant", () => {
   ])("keeps the conversation open throughout %s", (_, change, serves) => {
     const steps = history("ben", [...CONSULT, ...change, { type: "left", party: 3, reason: "own" }, joins(4, "ben")]);
     expect(new Set(steps.slice(CONSULT.length).map(({ phase }) => phase))).toEqual(new Set(["open"]));
-    expect(isServing(steps.at(-1) ?? NOTHING)).toBe(serves);
+    expect(isServing(steps.at(-1) ?? EMPTY_FACTS)).toBe(serves);
   });
 });
 

@@ -5,14 +5,14 @@ import type { Event, Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
 import { serviceOf } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
-import { DEFERRED } from "../../staff/deferral.ts";
+import { DEFERRED_KEY } from "../../staff/deferral.ts";
 import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
 import { Draft as Written } from "../email/draft.ts";
 import { adoptDrafts, inheritReply, resume } from "../email/sent.ts";
-import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
+import { applyEvent, EMPTY_FACTS, type Facts, isActive, isServing, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { afterUploads } from "./uploads.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
@@ -21,13 +21,13 @@ const readStatus = (session: string): Promise<{ waiting_since?: string | null; c
   callStaff("GET /v1/sessions/{session}", { path: { session } });
 
 /** The events after which a later reply may reach the customer of a live chat, or no longer does. */
-const CHANGES_REACH: readonly Event["type"][] = ["data", "delivery_target_added", "delivery_target_removed"];
+const REACH_CHANGING_EVENTS: readonly Event["type"][] = ["data", "delivery_target_added", "delivery_target_removed"];
 
 /** The audience of the composer. */
-export type To = "all" | "staff";
+export type DraftAudience = "all" | "staff";
 
 /** `began` is the last `seq` that was shown when the agent began the reply. */
-type Draft = To | "to" | "attempt" | "sent" | "uploads" | "began" | "quote" | "content" | FormDraft;
+type DraftPart = DraftAudience | "to" | "attempt" | "sent" | "uploads" | "began" | "quote" | "content" | FormDraft;
 type FormDraft = "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
@@ -39,7 +39,7 @@ type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
  */
 export type Source = "assigned" | "own" | "visit" | "record";
 
-const CHANGES_LISTS: readonly Event["type"][] = [
+const LIST_CHANGING_EVENTS: readonly Event["type"][] = [
   "inbox_changed",
   "completing",
   "completion_canceled",
@@ -70,27 +70,27 @@ export class Conversation {
   /** The number of messages that the agent has not read. */
   readonly unread: ReadonlySignal<number>;
   /** Only the agent widens it. */
-  readonly to: Signal<To>;
+  readonly to: Signal<DraftAudience>;
   /** The first event that was new when the conversation was opened. */
-  readonly fresh = signal<number | undefined>(undefined);
+  readonly firstUnreadSeq = signal<number | undefined>(undefined);
   /** An earlier conversation of the same customer, which is shown in place of this one. */
   readonly past = signal<RecordHead | null>(null);
   readonly dialog = signal<"invite" | "park" | "template" | "routing" | "merge" | "note" | null>(null);
   /** Why the draft was not sent. */
-  readonly trouble = signal("");
+  readonly sendError = signal("");
   readonly isSending = signal(false);
   readonly desk: Owner;
   /** Whether it is completed once its files are stored. */
   readonly awaitsUploads = signal(false);
   readonly source: Signal<Source>;
   /** Further rows that the timeline renders, to reach a match of the search. */
-  readonly pinned = signal(0);
+  readonly extraRows = signal(0);
   readonly agent: string;
   private reportedSeen = 0;
   readonly store: Store;
   private readonly canSnoozeLive = signal(false);
-  private readonly seen = signal(0);
-  private next: Facts = NOTHING;
+  private readonly seenSeq = signal(0);
+  private latestFacts: Facts = EMPTY_FACTS;
 
   constructor(session: string, desk: Owner, source: Source) {
     this.session = session;
@@ -101,7 +101,7 @@ export class Conversation {
     this.to.subscribe((to) => (this.draft("to").value = to === "staff" ? to : ""));
     this.desk = desk;
     const openedAt = clock.now();
-    const needsWait = () => source !== "record" && !this.next.inbox && !this.next.isClosed;
+    const needsWait = () => source !== "record" && !this.latestFacts.inbox && !this.latestFacts.isClosed;
     const isShown = () => desk.conversations?.peek().has(session) ?? true;
     const wait = new CustomerWait(async () => {
       const status = needsWait() && isShown() ? await (desk.readStatus ?? readStatus)(session) : {};
@@ -110,23 +110,24 @@ export class Conversation {
     });
     const onEvent = (event: Event) => {
       if (source !== "record" && Date.parse(event.at) >= openedAt) {
-        if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
-        if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
+        if (LIST_CHANGING_EVENTS.includes(event.type)) desk.lists?.refresh();
+        if (this.latestFacts.phase === "open" || this.latestFacts.phase === "wrap-up") this.source.value = "own";
       }
-      if (event.type === "linked" && event.relation === "merged_from") adoptDrafts(this, event.linked_session, this.next.data);
+      if (event.type === "linked" && event.relation === "merged_from")
+        adoptDrafts(this, event.linked_session, this.latestFacts.data);
       if (event.type === "created" && event.reopens && source !== "record") inheritReply(this, event.reopens);
       if (mayBeErasure(event)) desk.rechecks?.soon(session);
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
-      this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
-      if (needsWait() && (mayChangeWait(event) || CHANGES_REACH.includes(event.type))) void wait.refresh();
+      this.latestFacts = events.reduce((facts, next) => applyEvent(facts, next, desk.agent), this.latestFacts);
+      if (needsWait() && (mayChangeWait(event) || REACH_CHANGING_EVENTS.includes(event.type))) void wait.refresh();
     };
     this.model =
       source === "record"
         ? recordModel(session, { onEvent })
         : desk.socket.open(session, { serverStarts: source === "assigned", onEvent });
     // Updates in the same batches as the model's events.
-    const derived = computed(() => (this.model.events.value.length ? this.next : NOTHING));
+    const derived = computed(() => (this.model.events.value.length ? this.latestFacts : EMPTY_FACTS));
     this.facts = computed(() =>
       source === "record"
         ? { ...derived.value, phase: "reading", isClosed: true }
@@ -135,14 +136,14 @@ export class Conversation {
     // The outcome and its notes are stored now, so their drafts are obsolete.
     effect(() => {
       if (this.facts.value.phase === "done")
-        for (const what of ["finish", "result", "park"] as const) this.draft(what).value = "";
+        for (const part of ["finish", "result", "park"] as const) this.draft(part).value = "";
     });
     // A colleague who is mentioned is asked for a note, unless they are writing to the customer.
     computed(() => !!this.facts.value.inbox && this.facts.value.mention).subscribe((mention) => {
       if (mention && !this.draft("all").peek()) this.to.value = "staff";
     });
     resume(this);
-    this.unread = computed(() => this.news().length);
+    this.unread = computed(() => this.unreadSeqs().length);
   }
 
   /** The customer's name, or their visitor label. */
@@ -170,12 +171,12 @@ export class Conversation {
   }
 
   /** Replies and internal notes have separate drafts, so that neither is sent to the wrong audience. */
-  draft(what: Draft): Signal<string> {
-    return draft(this.store, `session.${this.session}.draft.${what}`);
+  draft(part: DraftPart): Signal<string> {
+    return draft(this.store, `session.${this.session}.draft.${part}`);
   }
 
   /** The draft with its files. `ahead` has what the agent adds in a chat while the reply is on its way. */
-  written(to: To | "ahead"): Written {
+  fullDraft(to: DraftAudience | "ahead"): Written {
     return new Written(this.store, `session.${this.session}.draft`, to);
   }
 
@@ -185,7 +186,7 @@ export class Conversation {
   }
 
   /** Returns a withdrawn message to the draft of its audience, above any text that is there. */
-  writeAgain(text: string, { frame }: OutboxEntry): void {
+  returnToDraft(text: string, { frame }: OutboxEntry): void {
     this.to.value = frame.audience === "staff" || frame.op === "note" ? "staff" : "all";
     const draft = this.draft(this.to.value);
     draft.value = draft.value ? `${text}\n${draft.value}` : text;
@@ -194,14 +195,14 @@ export class Conversation {
   }
 
   /** Removes the rejected writes of one kind, before a new attempt. */
-  forget(op: string): void {
+  dropRejected(op: string): void {
     const { value: outbox } = this.model.outbox;
     for (const entry of outbox) if (entry.frame.op === op && entry.state === "refused") this.model.withdraw(entry);
   }
 
   /** Queues a write in place of a rejected one of the same kind. */
   request(operation: Operation): void {
-    this.forget(operation.op);
+    this.dropRejected(operation.op);
     this.model.thread.post(operation);
   }
 
@@ -211,14 +212,14 @@ export class Conversation {
   }
 
   /** Whether its service has drafts, summaries and translations. */
-  get hasModel(): boolean {
+  get hasAssistModel(): boolean {
     return serviceOf(this.facts.value.service)?.assist_model === true;
   }
 
   get canPark(): boolean {
     const { value: facts } = this.facts;
     const service = serviceOf(facts.service);
-    const isLeftMessage = service?.leave_message && facts.data[DEFERRED];
+    const isLeftMessage = service?.leave_message && facts.data[DEFERRED_KEY];
     return isServing(facts) && !!(facts.inbox || service?.async || isLeftMessage || this.canSnoozeLive.value);
   }
 
@@ -257,10 +258,9 @@ export class Conversation {
     this.model.thread.post({ op: "leave", then: "keep" });
   }
 
-  /** Marks all events that are shown as read. */
-  look(): void {
-    this.seen.value = this.model.events.value.at(-1)?.seq ?? 0;
-    const { here, me, phase } = this.facts.peek();
+  markShownRead(): void {
+    this.seenSeq.value = this.model.events.value.at(-1)?.seq ?? 0;
+    const { present: here, me, phase } = this.facts.peek();
     if (here.has(me) && phase !== "reading") this.model.markRead();
   }
 
@@ -276,14 +276,14 @@ export class Conversation {
   }
 
   /** Puts the "New" marker above the first unread message. */
-  open(): void {
-    this.fresh.value = this.news().at(-1);
+  markFirstUnread(): void {
+    this.firstUnreadSeq.value = this.unreadSeqs().at(-1);
   }
 
   /** The `seq` of each unread message, newest first: the customer's, and during a consult the colleagues' too. */
-  private news(): number[] {
+  private unreadSeqs(): number[] {
     const { customer, read, consults } = this.facts.value;
-    const seen = Math.max(read, this.seen.value);
+    const seen = Math.max(read, this.seenSeq.value);
     const { value: events } = this.model.events;
     const out: number[] = [];
     for (let at = events.length - 1; at >= 0; at -= 1) {

@@ -4,8 +4,8 @@ import { batch, computed, effect, type ReadonlySignal, signal, untracked } from 
 import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
 import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { ask, asked } from "../../staff/address.ts";
-import { learnChoices } from "../../staff/choices.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
+import { loadChoices } from "../../staff/choices.ts";
 import { onErased } from "../../staff/erasures.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
@@ -17,17 +17,17 @@ import { isActive } from "./facts.ts";
 import { focusedElement, isFocused } from "./focus.ts";
 import { Lists } from "./lists.ts";
 import { Offers } from "./offers.ts";
-import { arrange, type Order, PARTS, steady } from "./order.ts";
+import { type Order, PARTS, sortIntoParts, stableOrderSignal } from "./order.ts";
 import { markWhenSeen } from "./reading.ts";
 import { Rechecks } from "./recheck.ts";
-import { sweep } from "./sweep.ts";
+import { scheduleDraftSweep } from "./sweep.ts";
 import { isNarrow, view } from "./view.ts";
 import { Visits } from "./visits.ts";
 
 /** The number of completed conversations that stay in the list. */
-const FINISHED = 10;
+const FINISHED_KEPT_MAX = 10;
 /** For this many milliseconds after the socket connects, events count as replayed and play no sound. */
-const SETTLE = 3000;
+const SETTLE_MS = 3000;
 
 export class Desk {
   readonly agent: string;
@@ -35,20 +35,19 @@ export class Desk {
   /** Stores the agent's drafts and unsent messages, even after the tab is closed. */
   readonly store: Store;
   readonly conversations = signal<ReadonlyMap<string, Conversation>>(new Map());
-  readonly own = signal<AgentState | null>(null);
+  readonly agentState = signal<AgentState | null>(null);
   /** The availability that the agent has requested, or null when no such request is pending. */
-  readonly wanted = signal<"ready" | "not_ready" | null>(null);
+  readonly requestedState = signal<"ready" | "not_ready" | null>(null);
   readonly board = signal<Board | null>(null);
   /** The text of an error that no specific part of the page displays. */
-  readonly trouble = signal("");
+  readonly error = signal("");
   /** Per-tab storage for the ids of recently completed conversations, and for a bulk reply or snooze. */
   readonly tab: Store;
-  readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
+  readonly chosen = computed((): string | null => this.onlySession ?? urlQuery.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
     view.value === "contacts" ? null : (this.conversations.value.get(this.chosen.value ?? "") ?? null),
   );
-  /** The agent's live chats. */
-  readonly held = computed(() => [...this.conversations.value.values()].filter(({ isHeld }) => isHeld));
+  readonly liveChats = computed(() => [...this.conversations.value.values()].filter(({ isHeld }) => isHeld));
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
@@ -59,15 +58,15 @@ export class Desk {
   readonly newMessage = signal<Recipient | null>(null);
   /** The conversations for which a `pull` request is in flight. */
   readonly pulling = signal<ReadonlySet<string>>(new Set());
-  private since = Date.now();
+  private connectedAt = Date.now();
   readonly rechecks = new Rechecks(this);
-  private readonly ends: (() => void)[] = [];
+  private readonly disposers: (() => void)[] = [];
 
   /** On an embedded desk, the only conversation that can be chosen; otherwise null. */
-  readonly only: string | null;
+  readonly onlySession: string | null;
 
-  constructor(me: Me, only: string | null = null) {
-    this.only = only;
+  constructor(me: Me, onlySession: string | null = null) {
+    this.onlySession = onlySession;
     this.agent = me.agent;
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
@@ -76,31 +75,33 @@ export class Desk {
       onFrame: (frame) => this.receive(frame),
       onConnect: () => this.onConnect(),
     });
-    this.order = steady(() => arrange(this.held.value.map(({ session, facts }) => ({ session, facts: facts.value }))));
+    this.order = stableOrderSignal(() =>
+      sortIntoParts(this.liveChats.value.map(({ session, facts }) => ({ session, facts: facts.value }))),
+    );
     for (const session of this.tab.get<string[]>("finished") ?? []) this.open(session, "own");
-    this.ends.push(
+    this.disposers.push(
       effect(() => this.keepFinished(this.order.value.finished)),
       markWhenSeen(this),
       onErased((session) => this.closeErased(session)),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
       // An agent who returns to the window sees "New" above the messages that arrived meanwhile.
       effect(() => {
-        if (isFocused.value) untracked(() => this.current.value?.unread.value && this.current.value.open());
+        if (isFocused.value) untracked(() => this.current.value?.unread.value && this.current.value.markFirstUnread());
       }),
     );
   }
 
   start(): void {
-    this.ends.push(this.visits.start(), this.rechecks.start(), followShownParts(this.socket));
+    this.disposers.push(this.visits.start(), this.rechecks.start(), followShownParts(this.socket));
     this.socket.start();
-    if (!this.only) this.ends.push(this.lists.start());
+    if (!this.onlySession) this.disposers.push(this.lists.start());
     // The configuration can change at any time, so fetch it again whenever a conversation is chosen.
-    this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
-    sweep(this.store, () => this.conversations.value.keys());
+    this.disposers.push(this.chosen.subscribe((session) => void (session && loadChoices())));
+    scheduleDraftSweep(this.store, () => this.conversations.value.keys());
   }
 
   stop(): void {
-    for (const end of this.ends) end();
+    for (const end of this.disposers) end();
     this.socket.stop();
   }
 
@@ -111,13 +112,13 @@ export class Desk {
 
   /** Whether incoming events count as new. The server replays old events right after the socket connects. */
   get isSettled(): boolean {
-    return Date.now() - this.since > SETTLE;
+    return Date.now() - this.connectedAt > SETTLE_MS;
   }
 
   /** Whether the agent would miss offers or messages by leaving the page. */
   get isServing(): boolean {
-    const { value: own } = this.own;
-    return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
+    const { value: own } = this.agentState;
+    return own?.state !== "not_ready" || own.busy > 0 || this.requestedState.value === "ready";
   }
 
   /** The focused element when the conversation was chosen, or `false` to leave the composer unfocused. */
@@ -128,27 +129,27 @@ export class Desk {
     return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
   }
 
-  choose(session: string | null, byHand = true): void {
+  choose(session: string | null, byUser = true): void {
     // Do not focus the composer on a phone, where the keyboard would cover the customer's message.
-    this.chosenFrom = byHand && !isNarrow() && focusedElement;
+    this.chosenFrom = byUser && !isNarrow() && focusedElement;
     const before = this.current.peek();
     batch(() => {
       const shown = {
         open: session ?? "",
-        ...(byHand && { item: "" }),
-        ...(byHand && view.peek() === "contacts" && { view: "" }),
+        ...(byUser && { item: "" }),
+        ...(byUser && view.peek() === "contacts" && { view: "" }),
       };
-      if (!this.only) ask(shown, { step: byHand && session !== this.chosen.peek() });
-      this.current.value?.open();
+      if (!this.onlySession) updateQuery(shown, { step: byUser && session !== this.chosen.peek() });
+      this.current.value?.markFirstUnread();
     });
     if (before && before.session !== session) this.closeIfParked(before);
-    if (session && byHand) void this.rechecks.now(session);
+    if (session && byUser) void this.rechecks.now(session);
   }
 
   /** Whether `session` is a live chat that the agent is working on. */
   isActive(session: string): boolean {
-    const one = this.conversations.value.get(session);
-    return !!one?.isHeld && isActive(one.facts.value);
+    const conversation = this.conversations.value.get(session);
+    return !!conversation?.isHeld && isActive(conversation.facts.value);
   }
 
   /** Takes a conversation from a queue, a workbin or a colleague (`from`), and assigns it to the agent. */
@@ -160,7 +161,7 @@ export class Desk {
       await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid(), ...(from && { from }) } });
       this.showAssigned(session, shown);
     } catch (problem) {
-      this.trouble.value = problemText(problem);
+      this.error.value = problemText(problem);
     } finally {
       this.pulling.value = new Set([...this.pulling.value].filter((other) => other !== session));
       this.lists.refresh();
@@ -191,15 +192,15 @@ export class Desk {
     if (this.socket.send({ op: "decline", session, reservation, id: `decline-${reservation}` })) this.offered.end(reservation);
   }
 
-  async go(state: "ready" | "not_ready", reason = ""): Promise<void> {
+  async setAvailability(state: "ready" | "not_ready", reason = ""): Promise<void> {
     const body = { id: uid(), state, ...(reason ? { reason } : {}) };
-    this.wanted.value = state;
+    this.requestedState.value = state;
     try {
       await retryStaff("POST /v1/agents/me/state", { body });
     } catch (problem) {
-      if (problem instanceof Problem) this.trouble.value = staffErrorText(problem.details);
+      if (problem instanceof Problem) this.error.value = staffErrorText(problem.details);
     } finally {
-      this.wanted.value = null;
+      this.requestedState.value = null;
     }
   }
 
@@ -238,39 +239,39 @@ export class Desk {
     if (known && isOwn && known.source.peek() === "visit") known.source.value = source;
     if (known && (source === "record" || known.source.peek() !== "record")) return known;
     this.visits.released.delete(session);
-    const one = new Conversation(session, this, source);
-    this.conversations.value = new Map(this.conversations.value).set(session, one);
-    if (source === "assigned") this.watchRefusal(one);
-    return one;
+    const conversation = new Conversation(session, this, source);
+    this.conversations.value = new Map(this.conversations.value).set(session, conversation);
+    if (source === "assigned") this.watchRejection(conversation);
+    return conversation;
   }
 
   /** If the server rejects the `accept` request, shows the error and removes the empty conversation. */
-  private watchRefusal({ session, model }: Conversation): void {
+  private watchRejection({ session, model }: Conversation): void {
     const end = effect(() => {
-      const refused = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
-      if (model.events.value.length === 0 && !refused) return;
+      const rejected = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
+      if (model.events.value.length === 0 && !rejected) return;
       queueMicrotask(() => {
         end();
-        if (!refused) return;
-        this.trouble.value = staffErrorText(refused.refusal ?? {});
-        model.withdraw(refused);
+        if (!rejected) return;
+        this.error.value = staffErrorText(rejected.refusal ?? {});
+        model.withdraw(rejected);
         if (model.events.value.length === 0) this.close(session);
       });
     });
   }
 
   private onConnect(): void {
-    this.since = Date.now();
-    this.offered.proveAgain();
+    this.connectedAt = Date.now();
+    this.offered.dropUnconfirmed();
     void catchUp(this);
     const before = new Set(this.conversations.value.keys());
-    setTimeout(() => this.settle(before), SETTLE);
+    setTimeout(() => this.settle(before), SETTLE_MS);
   }
 
   /** Closes each conversation in `before` that got no events on connect, since it is no longer assigned. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
-    for (const { session, model } of this.held.value) {
+    for (const { session, model } of this.liveChats.value) {
       if (before.has(session) && model.thread.seq === 0 && model.thread.outbox.length === 0) this.close(session);
     }
     this.chooseLiveChat();
@@ -278,22 +279,23 @@ export class Desk {
 
   private receive(frame: Frame): void {
     // Reload the lists on an alert or a new `busy` count. Parking and resuming change that count.
-    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.lists.refresh();
+    if (frame.alert || (frame.agent && frame.agent.busy !== this.agentState.value?.busy)) this.lists.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
-    else if (frame.agent) this.own.value = frame.agent;
+    else if (frame.agent) this.agentState.value = frame.agent;
     else if (frame.board) showBoard(this.board, frame.board);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);
       if (isReleased && frame.event.seq > 1) return;
-      const one = this.open(frame.session, "assigned");
+      const conversation = this.open(frame.session, "assigned");
       this.chooseLiveChat(frame.session);
-      one.model.receive(frame);
+      conversation.model.receive(frame);
     }
   }
 
   private keepFinished(finished: readonly string[]): void {
-    this.tab.set("finished", finished.slice(0, FINISHED));
-    for (const session of finished.slice(FINISHED)) if (session !== this.chosen.peek()) queueMicrotask(() => this.close(session));
+    this.tab.set("finished", finished.slice(0, FINISHED_KEPT_MAX));
+    for (const session of finished.slice(FINISHED_KEPT_MAX))
+      if (session !== this.chosen.peek()) queueMicrotask(() => this.close(session));
   }
 }

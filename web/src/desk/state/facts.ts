@@ -15,7 +15,7 @@ import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
  */
 export type Phase = "taking" | "open" | "wrap-up" | "done" | "reading";
 
-export interface Here extends Party {
+export interface PresentParty extends Party {
   away?: boolean;
 }
 
@@ -33,7 +33,7 @@ export interface Facts extends CenterFacts {
   /** Whether the agent started its thread. */
   isOwnStart: boolean;
   /** The agent who is assigned. */
-  assigned: string;
+  applyAssigned: string;
   /** The customer's party number. It and `nick` keep their values after the customer has left. */
   customer: number;
   nick: string;
@@ -49,7 +49,7 @@ export interface Facts extends CenterFacts {
    */
   me: number;
   audience: Party["audience"];
-  here: ReadonlyMap<number, Here>;
+  present: ReadonlyMap<number, PresentParty>;
   /**
    * When the wait for the agent's reply began. For a consultant, the waiting party is a colleague. For any
    * other agent it is the customer, and `withWait` sets this field.
@@ -67,7 +67,7 @@ export interface Facts extends CenterFacts {
   doneAt: string;
 }
 
-export const NOTHING: Facts = {
+export const EMPTY_FACTS: Facts = {
   ...NO_CENTER_FACTS,
   phase: "taking",
   isClosed: false,
@@ -77,7 +77,7 @@ export const NOTHING: Facts = {
   unit: "",
   thread: "",
   isOwnStart: false,
-  assigned: "",
+  applyAssigned: "",
   customer: 0,
   nick: "",
   contact: {},
@@ -86,7 +86,7 @@ export const NOTHING: Facts = {
   identity: "",
   me: 0,
   audience: "all",
-  here: new Map(),
+  present: new Map(),
   since: null,
   last: null,
   read: 0,
@@ -129,36 +129,36 @@ export function withWait(facts: Facts, ofLiveChat: string | null): Facts {
 }
 
 /** Returns the facts after one more event. `agent` is the agent who uses this desk. */
-export function follow(facts: Facts, event: Event, agent: string): Facts {
+export function applyEvent(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
       const { service, channel = "", contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
       const isOwnStart = (event.by_staff ?? data["system.started_by"]) === agent;
-      return { ...NOTHING, service, channel, unit, thread, contact, data, identity, isOwnStart };
+      return { ...EMPTY_FACTS, service, channel, unit, thread, contact, data, identity, isOwnStart };
     }
     case "joined":
-      return joined(facts, event.party, agent);
+      return applyJoined(facts, event.party, agent);
     case "left":
-      return left(facts, event, agent);
+      return applyLeft(facts, event, agent);
     case "away":
     case "back":
-      return { ...facts, here: changed(facts.here, event.party, { away: event.type === "away" }) };
+      return { ...facts, present: updateParty(facts.present, event.party, { away: event.type === "away" }) };
     case "message":
-      return said(facts, event);
+      return applyMessage(facts, event);
     case "notice":
-      return noticed(facts, event);
+      return applyNotice(facts, event);
     case "attachment_pending":
-      return said(facts, { ...event, type: "message", text: event.name ?? "" });
+      return applyMessage(facts, { ...event, type: "message", text: event.name ?? "" });
     case "message_edited":
       return withLastText(facts, event.of, event.text, event.seq);
     case "message_deleted":
       return withLastText(facts, event.of, "");
     case "message_redacted":
-      return event.field ? facts : redacted(facts, event);
+      return event.field ? facts : applyRedaction(facts, event);
     case "reaction":
       return event.emoji ? { ...facts, last: { seq: event.seq, text: event.emoji, at: event.at, by: event.by ?? 0 } } : facts;
     case "data":
-      return { ...facts, data: merged(facts.data, event.set, event.removed) };
+      return { ...facts, data: mergeData(facts.data, event.set, event.removed) };
     case "delivery_target_added":
       return event.kind === "email" ? { ...facts, email: { target: event.target, address: event.address ?? "" } } : facts;
     case "delivery_target_removed":
@@ -166,13 +166,13 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "note":
       return event.mentions?.includes(agent) ? { ...facts, mention: event.seq, wasMentioned: true } : facts;
     case "transferred":
-      return facts.inbox && "step" in event.to ? done({ ...facts, inbox: null, parked: null }, event.at) : facts;
+      return facts.inbox && "step" in event.to ? markDone({ ...facts, inbox: null, parked: null }, event.at) : facts;
     case "idle_alert":
       return { ...facts, closesAt: event.closes_at };
     case "queued":
       return { ...facts, queue: event.queue };
     case "assigned":
-      return assigned(facts, event, agent);
+      return applyAssigned(facts, event, agent);
     case "disposition":
       return { ...facts, disposition: event.code };
     case "closed": {
@@ -180,11 +180,11 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null, completing: null };
     }
     case "concluded": {
-      const next = event.agent === facts.assigned ? { ...facts, assigned: "" } : facts;
-      return event.agent === agent ? done(next, event.at) : next;
+      const next = event.agent === facts.applyAssigned ? { ...facts, assigned: "" } : facts;
+      return event.agent === agent ? markDone(next, event.at) : next;
     }
     case "stopped":
-      return done(facts, event.at);
+      return markDone(facts, event.at);
     case "identified":
     case "consult_requested":
     case "consult_offered":
@@ -203,57 +203,57 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "tags_changed":
     case "follow_up_resolved":
     case "reply_deadline_missed":
-      return center(facts, event, agent);
+      return applyCenterEvent(facts, event, agent);
     default:
       event.type satisfies IgnoredEvent | MessagingEvent | "flow" | "offered" | "file_gone";
       return facts;
   }
 }
 
-const done = (facts: Facts, at: string): Facts =>
+const markDone = (facts: Facts, at: string): Facts =>
   facts.phase === "done" ? facts : { ...facts, phase: "done", since: null, closesAt: null, doneAt: at };
 
 const withLastText = (facts: Facts, seq: number | undefined, text: string, edit?: number): Facts =>
   facts.last && facts.last.seq === seq ? { ...facts, last: { ...facts.last, text, ...(edit && { edit }) } } : facts;
 
-function redacted(facts: Facts, { of, ranges }: EventOf<"message_redacted">): Facts {
+function applyRedaction(facts: Facts, { of, ranges }: EventOf<"message_redacted">): Facts {
   const { last } = facts;
   const isLast = last && (last.edit ?? last.seq) === of;
   return { ...facts, last: isLast ? { ...last, text: redactText(last.text, ranges) } : last };
 }
 
-function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {
+function applyAssigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {
   const next = { ...facts, assigned: event.agent };
   return event.agent === agent ? { ...next, phase: facts.isClosed ? "wrap-up" : "open" } : next;
 }
 
-function center(facts: Facts, event: EventOf<CenterEvent>, agent: string): Facts {
+function applyCenterEvent(facts: Facts, event: EventOf<CenterEvent>, agent: string): Facts {
   const next = { ...facts, ...centerChanges(facts, event, agent) };
   // Parking pauses the idle timers.
   if (event.type === "parked") return { ...next, closesAt: null };
   if (!facts.invitedAs && next.invitedAs === "consult") return { ...next, since: event.at };
   // An invited colleague has no wrap-up.
-  return facts.invitedAs && !next.invitedAs && facts.assigned !== agent ? done(next, event.at) : next;
+  return facts.invitedAs && !next.invitedAs && facts.applyAssigned !== agent ? markDone(next, event.at) : next;
 }
 
-function joined(facts: Facts, party: Party, agent: string): Facts {
-  const here = new Map(facts.here).set(party.party, party);
-  if (party.role === "customer") return { ...facts, here, customer: party.party, nick: party.nick ?? "" };
-  if (party.agent !== agent) return { ...facts, here };
-  return { ...facts, here, phase: "open", me: party.party, audience: party.audience ?? "all" };
+function applyJoined(facts: Facts, party: Party, agent: string): Facts {
+  const here = new Map(facts.present).set(party.party, party);
+  if (party.role === "customer") return { ...facts, present: here, customer: party.party, nick: party.nick ?? "" };
+  if (party.agent !== agent) return { ...facts, present: here };
+  return { ...facts, present: here, phase: "open", me: party.party, audience: party.audience ?? "all" };
 }
 
-function left(facts: Facts, { party, reason, at }: EventOf<"left">, agent: string): Facts {
-  const here = new Map(facts.here);
+function applyLeft(facts: Facts, { party, reason, at }: EventOf<"left">, agent: string): Facts {
+  const here = new Map(facts.present);
   here.delete(party);
   const next = { ...facts, here };
   // To become visible to the customer, a consultant leaves and then joins again with the next event.
-  if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.assigned === agent)) return next;
-  return party === facts.me && reason !== "closed" && facts.phase === "open" ? done(next, at) : next;
+  if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.applyAssigned === agent)) return next;
+  return party === facts.me && reason !== "closed" && facts.phase === "open" ? markDone(next, at) : next;
 }
 
-function said(facts: Facts, event: EventOf<"message">): Facts {
-  const next = saidToCustomer(facts, event);
+function applyMessage(facts: Facts, event: EventOf<"message">): Facts {
+  const next = applyPublicMessage(facts, event);
   if (facts.invitedAs !== "consult") return next;
   // A consultant owes a reply to colleagues, not to the customer.
   if (event.audience !== "staff") return next;
@@ -261,35 +261,35 @@ function said(facts: Facts, event: EventOf<"message">): Facts {
   return { ...next, last: { seq, text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
 }
 
-function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, external, new_text }: EventOf<"message">): Facts {
+function applyPublicMessage(facts: Facts, { seq, by = 0, text, at, audience, external, new_text }: EventOf<"message">): Facts {
   if (audience !== undefined && audience !== "all") return facts;
-  const who = facts.here.get(by);
+  const author = facts.present.get(by);
   const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
   if (by === facts.customer && by) return next;
   // A message from a flow or a bot does not count as a reply, so it does not clear `overdue`.
-  return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, overdue: null } : facts;
+  return external || author?.role === "agent" || author?.role === "supervisor" ? { ...next, overdue: null } : facts;
 }
 
-function noticed(facts: Facts, event: EventOf<"notice">): Facts {
+function applyNotice(facts: Facts, event: EventOf<"notice">): Facts {
   const { by = 0 } = event;
   if (event.kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, event.read) } : facts;
   // The `attachment_pending` event has already counted this file as a message, so only a missing name is
   // added.
   if (event.kind === "file" && event.attachment)
     return facts.last?.text ? facts : withLastText(facts, event.attachment, event.name);
-  if (event.kind === "file") return said(facts, { ...event, type: "message", text: event.name });
+  if (event.kind === "file") return applyMessage(facts, { ...event, type: "message", text: event.name });
   if (event.kind !== "nick") return resetsIdle(event) ? { ...facts, closesAt: null } : facts;
   const { nick } = event;
-  const here = changed(facts.here, by, { nick });
-  return { ...facts, here, nick: by === facts.customer ? nick : facts.nick };
+  const here = updateParty(facts.present, by, { nick });
+  return { ...facts, present: here, nick: by === facts.customer ? nick : facts.nick };
 }
 
-function changed(here: Facts["here"], party: number, more: Partial<Here>): Facts["here"] {
+function updateParty(here: Facts["present"], party: number, more: Partial<PresentParty>): Facts["present"] {
   const known = here.get(party);
   return known ? new Map(here).set(party, { ...known, ...more }) : here;
 }
 
-function merged(data: Record<string, string>, set: Record<string, string> = {}, removed: string[] = []) {
+function mergeData(data: Record<string, string>, set: Record<string, string> = {}, removed: string[] = []) {
   const next = { ...data, ...set };
   for (const key of removed) delete next[key];
   return next;

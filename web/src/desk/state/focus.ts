@@ -4,11 +4,11 @@ import { signal } from "@preact/signals";
 
 export const isFocused = signal(document.hasFocus());
 
-const look = () => {
+const updateFocus = () => {
   isFocused.value = document.hasFocus();
 };
-for (const event of ["focus", "blur"]) window.addEventListener(event, look);
-document.addEventListener("visibilitychange", look);
+for (const event of ["focus", "blur"]) window.addEventListener(event, updateFocus);
+document.addEventListener("visibilitychange", updateFocus);
 
 /** The element that has the focus, or that gets it back when a dialog closes. */
 export let focusedElement: EventTarget | null = null;

@@ -5,12 +5,12 @@ import { useResource } from "../../staff/requests.ts";
 import type { Conversation } from "./conversation.ts";
 
 /** Only the server knows whether a reply has opened a thread that the agent started. */
-export function useHidesHistory(one: Conversation): boolean {
-  const { isOwnStart, channel, last } = one.facts.value;
+export function useHidesHistory(conversation: Conversation): boolean {
+  const { isOwnStart, channel, last } = conversation.facts.value;
   const mayChange = isOwnStart && channel !== "";
   const { data } = useResource(
-    async () => (mayChange ? readChannel(one.session) : null),
-    `${one.session} ${mayChange}`,
+    async () => (mayChange ? readChannel(conversation.session) : null),
+    `${conversation.session} ${mayChange}`,
     last?.seq,
   );
   return isOwnStart && (!data.value || !!data.value.hides_history);

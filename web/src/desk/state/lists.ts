@@ -57,7 +57,7 @@ export class Lists {
 
   /** Call this when a list has probably changed. */
   refresh(delays = REFRESH_DELAYS_MS): void {
-    if (this.desk.only) return;
+    if (this.desk.onlySession) return;
     for (const timer of this.refreshes) clearTimeout(timer);
     const reload = () => {
       this.revision.value += 1;
@@ -71,7 +71,7 @@ export class Lists {
   }
 
   /** The conversation that is `step` rows further down, or the nth one. */
-  near(step: number, nth = false): string | undefined {
+  sessionAt(step: number, nth = false): string | undefined {
     const rows = this.listed.value.map(({ session }) => session);
     const here = rows.indexOf(this.desk.chosen.value ?? "");
     const next = here < 0 ? this.chosenRow + Math.min(0, step) : here + step;

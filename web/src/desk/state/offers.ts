@@ -8,24 +8,24 @@ import { clock } from "../../transport/index.ts";
  * How long the page waits for the server before it removes an offer, in milliseconds. The wait starts at the
  * offer's deadline, or at a reconnect.
  */
-const LATE = 2000;
+const GRACE_MS = 2000;
 
-export interface Offered extends OfferDetails {
+export interface ReceivedOffer extends OfferDetails {
   /** The server time at which this page received the offer. */
-  heard: number;
+  receivedAt: number;
 }
 
 export class Offers {
   /** Sorted by deadline, earliest first. */
-  readonly all = signal<readonly Offered[]>([]);
-  private told = new Set<string>();
+  readonly all = signal<readonly ReceivedOffer[]>([]);
+  private confirmed = new Set<string>();
 
   add(offer: OfferDetails): void {
-    this.told.add(offer.reservation);
+    this.confirmed.add(offer.reservation);
     const known = this.all.value.find(({ reservation }) => reservation === offer.reservation);
-    const next = [...this.without(offer.reservation), { ...offer, heard: known?.heard ?? clock.now() }];
+    const next = [...this.without(offer.reservation), { ...offer, receivedAt: known?.receivedAt ?? clock.now() }];
     this.all.value = next.sort((a, b) => Date.parse(a.deadline) - Date.parse(b.deadline));
-    setTimeout(() => this.end(offer.reservation), Date.parse(offer.deadline) - clock.now() + LATE);
+    setTimeout(() => this.end(offer.reservation), Date.parse(offer.deadline) - clock.now() + GRACE_MS);
   }
 
   end(reservation: string): void {
@@ -36,14 +36,14 @@ export class Offers {
    * Removes the offers that ended while the page was disconnected. After a reconnect, the server resends
    * every open offer. Any other offer must have ended.
    */
-  proveAgain(): void {
-    this.told = new Set();
+  dropUnconfirmed(): void {
+    this.confirmed = new Set();
     setTimeout(() => {
-      this.all.value = this.all.value.filter(({ reservation }) => this.told.has(reservation));
-    }, LATE);
+      this.all.value = this.all.value.filter(({ reservation }) => this.confirmed.has(reservation));
+    }, GRACE_MS);
   }
 
-  private without(reservation: string): Offered[] {
+  private without(reservation: string): ReceivedOffer[] {
     return this.all.value.filter((offer) => offer.reservation !== reservation);
   }
 }

@@ -11,7 +11,7 @@ export const PARTS = ["waiting", "answered", "filing", "finished"] as const;
 export type Part = (typeof PARTS)[number];
 export type Order = Record<Part, readonly string[]>;
 
-export interface Placed {
+export interface ChatFacts {
   session: string;
   facts: Facts;
 }
@@ -26,7 +26,7 @@ export function partOf({ phase, since }: Facts): Part {
  * The sort order of each section. Waiting chats are sorted by waiting time, longest first. Answered and
  * completed chats are sorted newest first.
  */
-const BY: Record<Part, (a: Facts, b: Facts) => number> = {
+const COMPARATORS: Record<Part, (a: Facts, b: Facts) => number> = {
   waiting: (a, b) => compare(a.since ?? "~", b.since ?? "~"),
   answered: (a, b) => compare(b.last?.at ?? "", a.last?.at ?? ""),
   filing: (a, b) => compare(a.last?.at ?? "", b.last?.at ?? ""),
@@ -35,11 +35,11 @@ const BY: Record<Part, (a: Facts, b: Facts) => number> = {
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-export function arrange(all: readonly Placed[]): Order {
+export function sortIntoParts(all: readonly ChatFacts[]): Order {
   const part = (name: Part) =>
     all
       .filter(({ facts }) => partOf(facts) === name)
-      .sort((a, b) => BY[name](a.facts, b.facts))
+      .sort((a, b) => COMPARATORS[name](a.facts, b.facts))
       .map(({ session }) => session);
   return { waiting: part("waiting"), answered: part("answered"), filing: part("filing"), finished: part("finished") };
 }
@@ -48,7 +48,7 @@ export function arrange(all: readonly Placed[]): Order {
  * Returns a signal whose value changes only when the order changes. The list then does not re-render for
  * every event.
  */
-export function steady(next: () => Order): ReadonlySignal<Order> {
+export function stableOrderSignal(next: () => Order): ReadonlySignal<Order> {
   let last: Order | undefined;
   return computed(() => {
     const order = next();
@@ -62,11 +62,11 @@ export function steady(next: () => Order): ReadonlySignal<Order> {
  * Merges the new order (`next`) into the displayed order (`shown`) without reordering rows, because the user
  * may be about to click a row. Drops the rows that are not in the new order, and appends new rows.
  */
-export function hold(shown: Order, next: Order): Order {
-  const there = new Set(PARTS.flatMap((part) => next[part]));
+export function mergeKeepingOrder(shown: Order, next: Order): Order {
+  const current = new Set(PARTS.flatMap((part) => next[part]));
   const known = new Set(PARTS.flatMap((part) => shown[part]));
   const part = (name: Part) => [
-    ...shown[name].filter((session) => there.has(session)),
+    ...shown[name].filter((session) => current.has(session)),
     ...next[name].filter((session) => !known.has(session)),
   ];
   return { waiting: part("waiting"), answered: part("answered"), filing: part("filing"), finished: part("finished") };

@@ -3,10 +3,10 @@
 /** How often the list that is shown reloads. */
 export const LIST_POLL_MS = 5000;
 const IDLE_AFTER_MS = 60_000;
-const INPUTS = ["pointermove", "pointerdown", "keydown", "focus"];
+const INPUT_EVENTS = ["pointermove", "pointerdown", "keydown", "focus"];
 
 let usedAt = Date.now();
-for (const input of INPUTS) addEventListener(input, () => (usedAt = Date.now()));
+for (const input of INPUT_EVENTS) addEventListener(input, () => (usedAt = Date.now()));
 
 export const isInUse = (): boolean => !document.hidden && Date.now() - usedAt < IDLE_AFTER_MS;
 
@@ -22,9 +22,9 @@ export function pollWhileActive(reload: () => void, everyMs: number): () => void
     if (hasSkipped) poll();
   };
   const timer = setInterval(poll, everyMs);
-  for (const input of INPUTS) addEventListener(input, onInput);
+  for (const input of INPUT_EVENTS) addEventListener(input, onInput);
   return () => {
     clearInterval(timer);
-    for (const input of INPUTS) removeEventListener(input, onInput);
+    for (const input of INPUT_EVENTS) removeEventListener(input, onInput);
   };
 }

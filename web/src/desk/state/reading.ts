@@ -4,8 +4,7 @@ import { effect } from "@preact/signals";
 import type { Desk } from "./desk.ts";
 import { isFocused } from "./focus.ts";
 
-/** Milliseconds that it takes to see a new message. */
-const GLANCE = 300;
+const SEEN_AFTER_MS = 300;
 
 /** Returns the function that ends it. */
 export function markWhenSeen(desk: Desk): () => void {
@@ -14,10 +13,10 @@ export function markWhenSeen(desk: Desk): () => void {
     if (!current || !isFocused.value || desk.socket.state.value !== "connected") return undefined;
     current.model.events.value;
     const timer = setTimeout(async () => {
-      current.look();
+      current.markShownRead();
       // After an error it stays unread, and the next time it is shown tries again.
       if (await current.markSeen().catch(() => false)) desk.lists.refresh();
-    }, GLANCE);
+    }, SEEN_AFTER_MS);
     return () => clearTimeout(timer);
   });
 }

@@ -15,9 +15,9 @@ import { pollWhileActive } from "./polling.ts";
 const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
 /** The minimum interval between two runs of `allFinished`, in milliseconds. */
-const ALL_EVERY = 60_000;
+const RECHECK_ALL_INTERVAL_MS = 60_000;
 /** The polling interval in milliseconds. Polling runs only while the agent is using this window. */
-const POLL_EVERY = 600_000;
+const POLL_INTERVAL_MS = 600_000;
 
 /**
  * Updates the model from the stored events. Returns true if the server responds that the conversation was
@@ -41,7 +41,7 @@ async function recheck(model: ConversationModel): Promise<boolean> {
 
 export class Rechecks {
   private readonly desk: Desk;
-  private allAt = Date.now();
+  private recheckedAllAt = Date.now();
 
   constructor(desk: Desk) {
     this.desk = desk;
@@ -53,7 +53,7 @@ export class Rechecks {
     const stopPolling = pollWhileActive(() => {
       this.allFinished();
       void checkStoredText();
-    }, POLL_EVERY);
+    }, POLL_INTERVAL_MS);
     return () => {
       stopWatching();
       stopPolling();
@@ -65,16 +65,22 @@ export class Rechecks {
     const { desk } = this;
     let listed: string | undefined;
     return effect(() => {
-      const [before, one] = [listed, desk.current.value];
-      listed = one ? desk.lists.entryOf(one.session)?.session : undefined;
-      if (listed || !one || one.session !== before || !one.facts.peek().isClosed) return;
-      for (const delay of [0, ERASED_AFTER_MS]) setTimeout(() => void checkErased(one.session), delay);
+      const [before, conversation] = [listed, desk.current.value];
+      listed = conversation ? desk.lists.entryOf(conversation.session)?.session : undefined;
+      if (listed || !conversation || conversation.session !== before || !conversation.facts.peek().isClosed) return;
+      for (const delay of [0, ERASED_AFTER_MS]) setTimeout(() => void checkErased(conversation.session), delay);
     });
   }
 
   async now(session: string): Promise<void> {
-    const one = this.desk.conversations.peek().get(session);
-    if (one && one.source.peek() !== "record" && !isActive(one.facts.peek()) && (await recheck(one.model))) forgetErased(session);
+    const conversation = this.desk.conversations.peek().get(session);
+    if (
+      conversation &&
+      conversation.source.peek() !== "record" &&
+      !isActive(conversation.facts.peek()) &&
+      (await recheck(conversation.model))
+    )
+      forgetErased(session);
   }
 
   soon(session: string): void {
@@ -82,8 +88,8 @@ export class Rechecks {
   }
 
   allFinished(): void {
-    if (Date.now() - this.allAt < ALL_EVERY) return;
-    this.allAt = Date.now();
+    if (Date.now() - this.recheckedAllAt < RECHECK_ALL_INTERVAL_MS) return;
+    this.recheckedAllAt = Date.now();
     for (const session of this.desk.order.peek().finished) void this.now(session);
     const shown = this.desk.current.peek();
     if (shown?.source.peek() === "record") this.desk.visits.load();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
-import { commandOf, pressed } from "../commands/keys.ts";
-import { type Facts, follow, NOTHING, withWait } from "./facts.ts";
-import { arrange, hold } from "./order.ts";
+import { commandOf, shortcutOf } from "../commands/keys.ts";
+import { applyEvent, EMPTY_FACTS, type Facts, withWait } from "./facts.ts";
+import { mergeKeepingOrder, sortIntoParts } from "./order.ts";
 
 const at = (second: number) => `2026-12-24T12:00:${String(second).padStart(2, "0")}.000Z`;
 type Loose = { type: Event["type"]; [field: string]: unknown };
@@ -10,8 +10,8 @@ type Loose = { type: Event["type"]; [field: string]: unknown };
 /** The facts for Ann after these events, one second apart. */
 const factsOf = (...events: Loose[]): Facts =>
   events.reduce<Facts>(
-    (facts, event, index) => follow(facts, { seq: index + 1, at: at(index), ...event } as Event, "ann"),
-    NOTHING,
+    (facts, event, index) => applyEvent(facts, { seq: index + 1, at: at(index), ...event } as Event, "ann"),
+    EMPTY_FACTS,
   );
 
 const BEGUN: Loose[] = [
@@ -62,7 +62,7 @@ describe("the list", () => {
   const placed = (session: string, since: number | null, last = 0) => ({
     session,
     facts: {
-      ...NOTHING,
+      ...EMPTY_FACTS,
       phase: "open" as const,
       since: since === null ? null : at(since),
       last: { seq: 1, text: "", at: at(last), by: 1 },
@@ -70,7 +70,7 @@ describe("the list", () => {
   });
 
   test("the longest wait comes first, and so does the latest reply", () => {
-    const order = arrange([placed("b", 5), placed("a", 2), placed("d", null, 1), placed("c", null, 9)]);
+    const order = sortIntoParts([placed("b", 5), placed("a", 2), placed("d", null, 1), placed("c", null, 9)]);
     expect([order.waiting, order.answered]).toEqual([
       ["a", "b"],
       ["c", "d"],
@@ -78,9 +78,9 @@ describe("the list", () => {
   });
 
   test("a frozen order appends new rows and drops removed ones", () => {
-    const shown = arrange([placed("a", 1), placed("b", 2), placed("c", 3)]);
-    const next = arrange([placed("a", null), placed("c", 3), placed("d", 0)]);
-    expect(hold(shown, next).waiting).toEqual(["a", "c", "d"]);
+    const shown = sortIntoParts([placed("a", 1), placed("b", 2), placed("c", 3)]);
+    const next = sortIntoParts([placed("a", null), placed("c", 3), placed("d", 0)]);
+    expect(mergeKeepingOrder(shown, next).waiting).toEqual(["a", "c", "d"]);
   });
 });
 
@@ -96,9 +96,9 @@ describe("keys", () => {
   });
 
   test("a shortcut uses the key's letter, or its position where Option types a symbol", () => {
-    expect(pressed(key("a", "KeyQ", { altKey: true }))).toBe("Alt A");
-    expect(pressed(key("å", "KeyA", { altKey: true }))).toBe("Alt A");
-    expect(pressed(key("k", "KeyK", { metaKey: true }))).toBe("Ctrl K");
+    expect(shortcutOf(key("a", "KeyQ", { altKey: true }))).toBe("Alt A");
+    expect(shortcutOf(key("å", "KeyA", { altKey: true }))).toBe("Alt A");
+    expect(shortcutOf(key("k", "KeyK", { metaKey: true }))).toBe("Ctrl K");
   });
 
   test("AltGr is never a shortcut", () => {

@@ -4,14 +4,14 @@ import { sweepFiles } from "../../staff/draftFiles.ts";
 import type { Store } from "../../transport/index.ts";
 
 /** One week, in milliseconds. */
-const KEPT = 7 * 86_400_000;
+const KEEP_MS = 7 * 86_400_000;
 /**
  * The delay before the cleanup, in milliseconds. The server needs this time to send the agent's current
  * conversations.
  */
-const LATER = 30_000;
+const SWEEP_DELAY_MS = 30_000;
 
-export function sweep(store: Store, open: () => Iterable<string>): void {
+export function scheduleDraftSweep(store: Store, open: () => Iterable<string>): void {
   setTimeout(() => {
     const seen = store.get<Record<string, number>>("seen") ?? {};
     const now = Date.now();
@@ -19,10 +19,10 @@ export function sweep(store: Store, open: () => Iterable<string>): void {
     for (const key of store.keys("session.")) {
       const session = key.split(".")[1] ?? "";
       seen[session] ??= now;
-      if (now - seen[session] > KEPT) store.remove(key);
+      if (now - seen[session] > KEEP_MS) store.remove(key);
     }
     const kept = new Set(store.keys("session.").map((key) => key.split(".")[1]));
     store.set("seen", Object.fromEntries(Object.entries(seen).filter(([session]) => kept.has(session))));
     void sweepFiles();
-  }, LATER);
+  }, SWEEP_DELAY_MS);
 }

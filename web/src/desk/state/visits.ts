@@ -63,7 +63,7 @@ export class Visits {
       if (problem instanceof Problem && problem.retryable) throw problem;
       if (isErased(problem)) forgetErased(session);
     });
-    if (desk.chosen.peek() !== session || (desk.only && !entry?.inbox)) return;
+    if (desk.chosen.peek() !== session || (desk.onlySession && !entry?.inbox)) return;
     if (entry && entry.status !== "closed" && entry.status !== "follow_up") desk.open(session, "visit");
     else this.showRecord(session, await readEvents(session));
   }

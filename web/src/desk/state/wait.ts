@@ -4,11 +4,11 @@ import { signal } from "@preact/signals";
 import type { Event } from "../../api/index.ts";
 
 /** Milliseconds in which further events share one request, and before a failed one is retried. */
-const DELAY = 30;
-const RETRY_AFTER = 3000;
+const BATCH_MS = 30;
+const RETRY_AFTER_MS = 3000;
 const RETRIES_MAX = 5;
 
-const CHANGES_WAIT: readonly Event["type"][] = [
+const WAIT_CHANGING_EVENTS: readonly Event["type"][] = [
   "created",
   "message",
   "message_edited",
@@ -24,7 +24,7 @@ const CHANGES_WAIT: readonly Event["type"][] = [
 ];
 
 export const mayChangeWait = (event: Event): boolean =>
-  event.type === "notice" ? event.kind === "file" || event.kind === "url" : CHANGES_WAIT.includes(event.type);
+  event.type === "notice" ? event.kind === "file" || event.kind === "url" : WAIT_CHANGING_EVENTS.includes(event.type);
 
 export class CustomerWait {
   readonly since = signal<string | null>(null);
@@ -42,7 +42,7 @@ export class CustomerWait {
     if (this.isReading) return;
     this.isReading = true;
     for (let failures = 0; this.isOutdated && failures <= RETRIES_MAX;) {
-      await new Promise((resolve) => setTimeout(resolve, failures ? RETRY_AFTER : DELAY));
+      await new Promise((resolve) => setTimeout(resolve, failures ? RETRY_AFTER_MS : BATCH_MS));
       this.isOutdated = false;
       try {
         this.since.value = await this.read();

@@ -10,7 +10,7 @@ import { type BreakdownName, WAIT_CLASSES } from "../tabs.ts";
 import type { View } from "../view.ts";
 import { Chart } from "./Chart.tsx";
 
-const NAMES: Partial<Record<BreakdownName, (key: string) => string>> = {
+const PART_NAMERS: Partial<Record<BreakdownName, (key: string) => string>> = {
   action_outcomes: outcomeName,
   bot_lookups: lookupName,
   bot_results: resultName,
@@ -31,8 +31,8 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
   // Numeric scores keep their order, best first. Everything else is sorted by size.
   parts.sort(([a, first], [b, second]) => (metric === "survey_scores" && Number(b) - Number(a)) || second - first);
   const rows = parts.map(([key, value]) => {
-    const name = (NAMES[metric] ?? partName)(key);
-    return { key, name, cells: [view.part(metric, key, name), share(value, whole)] };
+    const name = (PART_NAMERS[metric] ?? partName)(key);
+    return { key, name, cells: [view.partCell(metric, key, name), share(value, whole)] };
   });
   const columns = [
     { key: metric, title: t(view.kind(metric) === "duration" ? "table.duration" : "table.count") },
@@ -61,7 +61,7 @@ function WaitHistogram({ view, half }: { view: View; half: boolean }) {
     const bound = Number(upper ?? lower);
     const tick = `${sign}${bound < 120 ? `${bound}s` : `${bound / 60}m`}`;
     const name = lower && upper ? `${time(lower)} – ${time(upper)}` : `${sign} ${time(upper ?? lower)}`;
-    return { name, tick, cell: view.part("wait_histogram", part, name) };
+    return { name, tick, cell: view.partCell("wait_histogram", part, name) };
   });
   const counts = classes.map(({ cell }) => cell.value ?? 0);
   const cumulative = counts.map((_, index) => share(sum(counts.slice(0, index + 1)), sum(counts)));

@@ -8,7 +8,7 @@ import { formatShort, type Kind } from "../logic/format.ts";
 import { labelStride, linePath, ticks } from "../logic/scales.ts";
 import type { Cell, Column } from "../logic/table.ts";
 import { Card } from "../parts/Card.tsx";
-import { Defined } from "../parts/Defined.tsx";
+import { DefinitionTip } from "../parts/DefinitionTip.tsx";
 import { Table, TableDownload, type TableProps } from "../parts/Table.tsx";
 
 /** A position on the horizontal axis. */
@@ -69,7 +69,7 @@ export function Chart({ axis, controls, download, ...props }: ChartProps) {
           <ul class="legend">
             {series.map(({ key, title, definition, mark, color, cells }) => (
               <li key={key} class={`key-${mark} ${color}`}>
-                <Defined definition={definition}>{title}</Defined> <b>{cells[hovered]?.text}</b>
+                <DefinitionTip definition={definition}>{title}</DefinitionTip> <b>{cells[hovered]?.text}</b>
               </li>
             ))}
             {target != null && <li class="key-line target">{t("target.is", { target: formatShort(target, kind) })}</li>}

@@ -1,6 +1,6 @@
 /** A metric by weekday and hour. It is a table, so every cell has its figure as text. */
 
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { type Metric, t } from "../i18n.ts";
 import { formatHour, formatShort, formatShortHour, weekdayName } from "../logic/format.ts";
@@ -14,7 +14,7 @@ const WEEKDAYS = [1, 2, 3, 4, 5, 6, 7];
 const HOURS = Array.from({ length: 24 }, (_, hour) => hour);
 
 export function HeatMap({ view, metrics }: { view: View; metrics: Metric[] }) {
-  const metric = oneOf(metrics, asked.value["heat"]);
+  const metric = oneOf(metrics, urlQuery.value["heat"]);
   const kind = view.kind(metric);
   const cells = (view.data.weekdays?.rows ?? []).flatMap(({ weekday = 0, hour = 0, metrics: values }) => {
     const value = values[metric] ?? null;
@@ -51,7 +51,7 @@ export function HeatMap({ view, metrics }: { view: View; metrics: Metric[] }) {
       title={t("heat.title")}
       definition={view.column(metric).definition}
       note={notes.filter(Boolean).join(" · ")}
-      controls={<Select label={t("heat.metric")} value={metric} options={options} onChange={(heat) => ask({ heat })} />}
+      controls={<Select label={t("heat.metric")} value={metric} options={options} onChange={(heat) => updateQuery({ heat })} />}
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it. */}
       <div class="scroller" role="group" aria-label={t("heat.title")} tabIndex={0}>

@@ -2,7 +2,7 @@
 
 import type { ComponentProps } from "preact";
 import type { Report } from "../../api/index.ts";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { type Metric, t } from "../i18n.ts";
 import { timestamp } from "../logic/calendar.ts";
 import { formatInterval, formatTick, MISSING } from "../logic/format.ts";
@@ -31,9 +31,9 @@ const intervalsOf = (report: Report | null) =>
 function cellsOf(view: View, metric: Metric, report: Report | null): Cell[] {
   const intervals = intervalsOf(report);
   return view.data.series.rows.map((_, index) => {
-    const one = intervals[index];
-    if (!one || one.start > view.data.now) return NO_VALUE;
-    return view.cell(metric, one.row, { from: timestamp(one.start), to: timestamp(one.end) });
+    const interval = intervals[index];
+    if (!interval || interval.start > view.data.now) return NO_VALUE;
+    return view.cell(metric, interval.row, { from: timestamp(interval.start), to: timestamp(interval.end) });
   });
 }
 
@@ -52,8 +52,8 @@ function StepSelect({ view }: { view: View }) {
   const { range, step } = view.data.selection;
   const steps = stepsFor(range);
   const options = steps.map((one) => [one, t(`step.${one}`)] as const);
-  const value = oneOf([step, ...steps], asked.value["step"]);
-  return <Select label={t("step")} value={value} options={options} onChange={(next) => ask({ step: next })} />;
+  const value = oneOf([step, ...steps], urlQuery.value["step"]);
+  return <Select label={t("step")} value={value} options={options} onChange={(next) => updateQuery({ step: next })} />;
 }
 
 export function Volume({ view, volume: { title, bars, line, more = [] } }: { view: View; volume: NonNullable<Tab["volume"]> }) {
@@ -80,7 +80,7 @@ export function Volume({ view, volume: { title, bars, line, more = [] } }: { vie
 
 export function Trend({ view }: { view: View }) {
   const { trends, volume } = view.tab;
-  const metric = oneOf(trends, asked.value["trend"]);
+  const metric = oneOf(trends, urlQuery.value["trend"]);
   const series: Series[] = [
     { ...view.column(metric), mark: "line", color: "current", cells: cellsOf(view, metric, view.data.series) },
   ];
@@ -98,7 +98,7 @@ export function Trend({ view }: { view: View }) {
       target={metric === "service_level" ? view.target : null}
       controls={
         <>
-          <Select label={t("chart.metric")} value={metric} options={options} onChange={(trend) => ask({ trend })} />
+          <Select label={t("chart.metric")} value={metric} options={options} onChange={(trend) => updateQuery({ trend })} />
           {!volume && <StepSelect view={view} />}
         </>
       }

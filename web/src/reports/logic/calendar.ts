@@ -1,7 +1,7 @@
 /** Arithmetic on local dates (`2026-03-29`), and their instants in a named time zone. */
 
-const MINUTE = 60_000;
-const DAY = 86_400_000;
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
 
 /** Dates are calculated as UTC midnights, where every day has 24 hours. */
 const utc = (date: string): Date => new Date(`${date}T00:00:00Z`);
@@ -11,10 +11,10 @@ const dateAt = (at: number): string => new Date(at).toISOString().slice(0, 10);
 export const isDate = (text: string): boolean =>
   /^[12]\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(+utc(text)) && dateAt(+utc(text)) === text;
 
-export const addDays = (date: string, days: number): string => dateAt(+utc(date) + days * DAY);
+export const addDays = (date: string, days: number): string => dateAt(+utc(date) + days * DAY_MS);
 
 /** The number of days in an inclusive range. */
-export const dayCount = (from: string, to: string): number => (+utc(to) - +utc(from)) / DAY + 1;
+export const dayCount = (from: string, to: string): number => (+utc(to) - +utc(from)) / DAY_MS + 1;
 
 export const startOfWeek = (date: string): string => addDays(date, -((utc(date).getUTCDay() + 6) % 7));
 
@@ -57,15 +57,15 @@ function wallClock(at: number, zone: string): number {
 /** The local date at an instant, and the time on the clock in minutes. */
 export function localTime(at: number, zone: string): { date: string; minutes: number } {
   const wall = wallClock(at, zone);
-  return { date: dateAt(wall), minutes: (wall % DAY) / MINUTE };
+  return { date: dateAt(wall), minutes: (wall % DAY_MS) / MINUTE_MS };
 }
 
 /** The instant of a local time. A repeated time gives its first instant, and a skipped one moves forward. */
 export function instantOf(date: string, minutes: number, zone: string): number {
-  const wall = +utc(date) + minutes * MINUTE;
+  const wall = +utc(date) + minutes * MINUTE_MS;
   const withOffsetAt = (near: number) => wall - (wallClock(near, zone) - near);
-  const before = withOffsetAt(wall - DAY);
-  const after = withOffsetAt(wall + DAY);
+  const before = withOffsetAt(wall - DAY_MS);
+  const after = withOffsetAt(wall + DAY_MS);
   return [before, after].find((at) => wallClock(at, zone) === wall) ?? before;
 }
 

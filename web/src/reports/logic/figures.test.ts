@@ -4,11 +4,11 @@ import { time } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { waitAge } from "../../staff/time.ts";
-import { change, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
+import { changeBetween, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { isAllOther, nextOrder, sortRows } from "./table.ts";
-import { judge } from "./verdict.ts";
-import { withoutEmptyWaits, withWitness } from "./waits.ts";
+import { rateChange } from "./verdict.ts";
+import { withoutEmptyWaits, withWaitIndicator } from "./waits.ts";
 
 afterEach(() => {
   language.value = "en";
@@ -30,12 +30,16 @@ test("values are formatted by kind and language, and a missing value is not zero
 });
 
 test("counts change by a percentage, and ratios by points", () => {
-  expect(change(110, 100, "count")).toEqual({ direction: "up", amount: "10.0%", isPoints: false });
-  expect(change(0.75, 0.8, "ratio")).toEqual({ direction: "down", amount: "5.0", isPoints: true });
-  expect(change(4.5, 4.25, "decimal")?.amount).toBe("0.25");
-  expect(change(26_400, 25_600, "duration")?.direction).toBe("same");
-  expect(change(0, 0, "count")?.direction).toBe("same");
-  expect([change(5, 0, "count"), change(null, 0.5, "ratio"), change(0.5, null, "ratio")]).toEqual([null, null, null]);
+  expect(changeBetween(110, 100, "count")).toEqual({ direction: "up", amount: "10.0%", isPoints: false });
+  expect(changeBetween(0.75, 0.8, "ratio")).toEqual({ direction: "down", amount: "5.0", isPoints: true });
+  expect(changeBetween(4.5, 4.25, "decimal")?.amount).toBe("0.25");
+  expect(changeBetween(26_400, 25_600, "duration")?.direction).toBe("same");
+  expect(changeBetween(0, 0, "count")?.direction).toBe("same");
+  expect([changeBetween(5, 0, "count"), changeBetween(null, 0.5, "ratio"), changeBetween(0.5, null, "ratio")]).toEqual([
+    null,
+    null,
+    null,
+  ]);
 });
 
 test("only a missed target has a color", () => {
@@ -90,7 +94,7 @@ test("the longest wait has no value without waits, but an immediate answer is a 
   const figures = (average_wait: number | null) => ({ metrics: { longest_wait: 0, average_wait }, breakdowns: {} });
   const { total, rows } = withoutEmptyWaits({ total: figures(null), rows: [figures(null), figures(0)] } as unknown as Report);
   expect([total, ...rows].map(({ metrics }) => metrics.longest_wait)).toEqual([null, null, 0]);
-  expect(withWitness(["longest_wait"])).toContain("average_wait");
+  expect(withWaitIndicator(["longest_wait"])).toContain("average_wait");
 });
 
 test("a breakdown is all other only if it has codes and none is configured", () => {
@@ -104,9 +108,9 @@ test("a breakdown is all other only if it has codes and none is configured", () 
 });
 
 test("a change is judged by its metric", () => {
-  expect([judge("csat", "up"), judge("asa", "down")]).toEqual(["better", "better"]);
-  expect([judge("csat", "down"), judge("asa", "up")]).toEqual(["worse", "worse"]);
-  expect(judge("offered", "up")).toBeUndefined();
+  expect([rateChange("csat", "up"), rateChange("asa", "down")]).toEqual(["better", "better"]);
+  expect([rateChange("csat", "down"), rateChange("asa", "up")]).toEqual(["worse", "worse"]);
+  expect(rateChange("offered", "up")).toBeUndefined();
 });
 
 test.each(["en-US", "en-GB", "de"])("reports show the same time as the desk in %s", (code) => {

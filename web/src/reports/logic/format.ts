@@ -56,7 +56,7 @@ export interface Change {
 }
 
 /** Ratios and scores change by their difference, and other values by a percentage. Null if there is no basis. */
-export function change(current: number | null, previous: number | null, kind: Kind): Change | null {
+export function changeBetween(current: number | null, previous: number | null, kind: Kind): Change | null {
   if (current === null || previous === null) return null;
   const isRelative = kind === "count" || kind === "duration";
   const difference = current - previous;
@@ -71,41 +71,41 @@ export function change(current: number | null, previous: number | null, kind: Ki
   return { direction, amount, isPoints: kind === "ratio" };
 }
 
-const dates = (timeZone: string, options: Intl.DateTimeFormatOptions) =>
+const dateFormat = (timeZone: string, options: Intl.DateTimeFormatOptions) =>
   cached<Intl.DateTimeFormat, Intl.DateTimeFormatOptions>(Intl.DateTimeFormat, { timeZone, ...options });
 
 const DAY = { day: "numeric", month: "short" } as const;
 
 /** "Mar 23 – 29, 2026", with the time if the bounds are instants. */
 export function formatBounds({ from, to }: Bounds, zone: string): string {
-  const format = from.includes("T") ? dates(zone, { ...DAY, ...TIME }) : dates("UTC", { ...DAY, year: "numeric" });
+  const format = from.includes("T") ? dateFormat(zone, { ...DAY, ...TIME }) : dateFormat("UTC", { ...DAY, year: "numeric" });
   return format.formatRange(new Date(from), new Date(to));
 }
 
-export const formatInstant = (at: number, zone: string): string => dates(zone, { ...DAY, ...TIME }).format(at);
+export const formatInstant = (at: number, zone: string): string => dateFormat(zone, { ...DAY, ...TIME }).format(at);
 
 /** The name of an interval. Hours carry their offset, because one hour repeats when daylight saving time ends. */
 export function formatInterval(start: number, end: number, step: Step, zone: string): string {
-  if (step === "month") return dates(zone, { month: "long", year: "numeric" }).format(start);
-  if (step === "week") return dates(zone, DAY).formatRange(start, end - 1);
+  if (step === "month") return dateFormat(zone, { month: "long", year: "numeric" }).format(start);
+  if (step === "week") return dateFormat(zone, DAY).formatRange(start, end - 1);
   const time = step === "day" ? {} : ({ ...TIME, timeZoneName: "shortOffset" } as const);
-  return dates(zone, { weekday: "short", ...DAY, ...time }).format(start);
+  return dateFormat(zone, { weekday: "short", ...DAY, ...time }).format(start);
 }
 
-export const formatHour = (hour: number): string => dates("UTC", TIME).format(hour * HOUR_MS);
+export const formatHour = (hour: number): string => dateFormat("UTC", TIME).format(hour * HOUR_MS);
 
 /** "1 PM" or "13", for a narrow column. */
 export function formatShortHour(hour: number): string {
-  const format = dates("UTC", { hour: "numeric" });
+  const format = dateFormat("UTC", { hour: "numeric" });
   return format.resolvedOptions().hour12 ? format.format(hour * HOUR_MS) : String(hour).padStart(2, "0");
 }
 
 /** The axis label of an interval. */
 export function formatTick(start: number, step: Step, zone: string, isOneDay: boolean): string {
-  if (step === "month") return dates(zone, { month: "short", year: "numeric" }).format(start);
-  const time = step === "hour" || step === "15m" ? dates(zone, TIME).format(start) : "";
-  return time && (isOneDay || time !== formatHour(0)) ? time : dates(zone, DAY).format(start);
+  if (step === "month") return dateFormat(zone, { month: "short", year: "numeric" }).format(start);
+  const time = step === "hour" || step === "15m" ? dateFormat(zone, TIME).format(start) : "";
+  return time && (isOneDay || time !== formatHour(0)) ? time : dateFormat(zone, DAY).format(start);
 }
 
 /** Day 1 is Monday, as was 1 January 2024. */
-export const weekdayName = (day: number): string => dates("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, day));
+export const weekdayName = (day: number): string => dateFormat("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, day));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Backlog, Report } from "../../api/index.ts";
-import { lacksFigures, remainder, toRequest, withBacklog, withoutUncounted } from "./overview.ts";
+import { lacksFigures, metricsToRequest, remainder, withBacklog, withoutUncounted } from "./overview.ts";
 
 const figures = (started: number, classified: number) => ({
   metrics: { started, closed: 0, classified, received: classified },
@@ -24,7 +24,7 @@ test("days that were counted before the upgrade have no value, and are no basis 
 });
 
 test("the backlog is not requested as a metric, and adds the rows that the period lacks", () => {
-  expect(toRequest(["received", "backlog"])).toEqual(["received", "started", "closed", "classified"]);
+  expect(metricsToRequest(["received", "backlog"])).toEqual(["received", "started", "closed", "classified"]);
   const waits = { waiting: 2, queued: 0, inbox: 2, snoozed: 0, follow_up: 0, oldest_since: "1970-01-01T00:00:01Z" };
   const backlog: Backlog = { total: waits, rows: { email: waits }, ages: [], partial: false };
   const { rows } = withBacklog(report([1, 1]), backlog, 5000);

@@ -3,16 +3,18 @@
 import type { Backlog, BacklogFigures, Report, ReportFigures } from "../../api/index.ts";
 
 /** The metrics that are missing for conversations that were counted below storage level 6. */
-const NEW = ["received", "resolved", "first_reply_time"];
-const WITNESSES = ["started", "closed", "classified"];
+const LEVEL_6_METRICS = ["received", "resolved", "first_reply_time"];
+const COVERAGE_METRICS = ["started", "closed", "classified"];
 
 /** The page's own metrics, which come from the backlog and not from the period. */
-export const isCurrent = (metric: string): metric is "backlog" | "oldest_wait" =>
+export const isBacklogMetric = (metric: string): metric is "backlog" | "oldest_wait" =>
   metric === "backlog" || metric === "oldest_wait";
 
 /** The metrics to request, so that `lacksFigures` can tell. */
-export const toRequest = (metrics: string[]): string[] =>
-  [...metrics, ...(metrics.some((metric) => NEW.includes(metric)) ? WITNESSES : [])].filter((metric) => !isCurrent(metric));
+export const metricsToRequest = (metrics: string[]): string[] =>
+  [...metrics, ...(metrics.some((metric) => LEVEL_6_METRICS.includes(metric)) ? COVERAGE_METRICS : [])].filter(
+    (metric) => !isBacklogMetric(metric),
+  );
 
 /** Whether some conversations are missing from Received, Resolved and First reply. */
 export function lacksFigures({ metrics }: ReportFigures): boolean {
@@ -26,7 +28,7 @@ const lacksAll = (figures: ReportFigures): boolean => lacksFigures(figures) && !
 export function withoutUncounted(report: Report, isComparison: boolean): Report {
   const correct = <T extends ReportFigures>(figures: T): T =>
     lacksAll(report.total) || (isComparison ? lacksFigures(figures) : lacksAll(figures))
-      ? { ...figures, metrics: { ...figures.metrics, ...Object.fromEntries(NEW.map((metric) => [metric, null])) } }
+      ? { ...figures, metrics: { ...figures.metrics, ...Object.fromEntries(LEVEL_6_METRICS.map((metric) => [metric, null])) } }
       : figures;
   return { ...report, total: correct(report.total), rows: report.rows.map(correct) };
 }

@@ -10,13 +10,13 @@ export interface Bounds {
 
 /** Local dates, and the distance to the previous period. */
 export interface Range extends Bounds {
-  back: { days: number } | { months: number };
+  previousOffset: { days: number } | { months: number };
 }
 
 /** The server's limit. */
 export const MAX_DAYS = 1100;
 
-const lastDays = (days: number) => (today: string) => ({ from: addDays(today, 1 - days), to: today, back: { days } });
+const lastDays = (days: number) => (today: string) => ({ from: addDays(today, 1 - days), to: today, previousOffset: { days } });
 
 const PRESETS = {
   today: lastDays(1),
@@ -24,11 +24,11 @@ const PRESETS = {
   "7d": lastDays(7),
   "30d": lastDays(30),
   "90d": lastDays(90),
-  week: (today) => ({ from: startOfWeek(today), to: today, back: { days: 7 } }),
+  week: (today) => ({ from: startOfWeek(today), to: today, previousOffset: { days: 7 } }),
   last_week: (today) => lastDays(7)(addDays(startOfWeek(today), -1)),
-  month: (today) => ({ from: startOfMonth(today), to: today, back: { months: 1 } }),
+  month: (today) => ({ from: startOfMonth(today), to: today, previousOffset: { months: 1 } }),
   last_month: (today) => customRange(startOfMonth(today, -1), addDays(startOfMonth(today), -1)),
-  year: (today) => ({ from: `${today.slice(0, 4)}-01-01`, to: today, back: { months: 12 } }),
+  year: (today) => ({ from: `${today.slice(0, 4)}-01-01`, to: today, previousOffset: { months: 12 } }),
 } satisfies Record<string, (today: string) => Range>;
 
 export type Preset = keyof typeof PRESETS;
@@ -40,10 +40,10 @@ export const presetRange = (preset: Preset, today: string): Range => PRESETS[pre
 export function customRange(from: string, to: string): Range {
   const days = dayCount(from, to);
   const isWholeMonths = from === startOfMonth(from) && to === endOfMonth(to);
-  return { from, to, back: isWholeMonths ? { months: Math.round(days / 30.44) } : { days } };
+  return { from, to, previousOffset: isWholeMonths ? { months: Math.round(days / 30.44) } : { days } };
 }
 
-function moveBack(date: string, back: Range["back"]): string {
+function moveBack(date: string, back: Range["previousOffset"]): string {
   if ("days" in back) return addDays(date, -back.days);
   return addDays(startOfMonth(date, -back.months), Number(date.slice(8)) - 1);
 }
@@ -52,7 +52,7 @@ function moveBack(date: string, back: Range["back"]): string {
  * The period before `range`. If the range is unfinished, that period ends at the same local day and time, rounded
  * to a quarter hour. Null if the range has not begun.
  */
-export function previousPeriod({ from, to, back }: Range, now: number, zone: string): Bounds | null {
+export function previousPeriod({ from, to, previousOffset: back }: Range, now: number, zone: string): Bounds | null {
   const { date: today, minutes } = localTime(now, zone);
   if (today < from) return null;
   const whole = { from: moveBack(from, back), to: addDays(from, -1) };

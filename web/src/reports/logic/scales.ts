@@ -4,28 +4,28 @@
 const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200];
 const MAX_GAPS = 4;
 
-function decimalStep(least: number): number {
-  const power = 10 ** Math.floor(Math.log10(least));
-  return power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+function decimalStep(minimum: number): number {
+  const power = 10 ** Math.floor(Math.log10(minimum));
+  return power * ([1, 2, 5].find((factor) => factor * power >= minimum) ?? 10);
 }
 
 /** Round values from zero to `max` or just above. Durations are in milliseconds, and ratios are fractions. */
 export function ticks(max: number, kind: "count" | "duration" | "ratio"): number[] {
   if (kind === "ratio" && (max > 0.6 || max === 0) && max <= 1) return [0, 0.25, 0.5, 0.75, 1];
-  const least = Math.max(max / MAX_GAPS, { count: 1, duration: 1000, ratio: 0.01 }[kind]);
+  const minimum = Math.max(max / MAX_GAPS, { count: 1, duration: 1000, ratio: 0.01 }[kind]);
   const seconds =
-    kind === "duration" && (TIME_STEPS.find((step) => step * 1000 >= least) ?? decimalStep(least / 86_400_000) * 86_400);
-  const step = seconds ? seconds * 1000 : decimalStep(least);
+    kind === "duration" && (TIME_STEPS.find((step) => step * 1000 >= minimum) ?? decimalStep(minimum / 86_400_000) * 86_400);
+  const step = seconds ? seconds * 1000 : decimalStep(minimum);
   // The tolerance keeps 0.15 / 0.05 at three gaps.
   const gaps = Math.max(1, Math.ceil(max / step - 1e-9));
   return Array.from({ length: gaps + 1 }, (_, index) => Number((index * step).toPrecision(12)));
 }
 
 /** Labels every nth of `count` intervals, so that at most `room` labels remain. Prefers strides that divide a day. */
-export function labelStride(count: number, room: number, strides: readonly number[]): number {
-  const least = Math.ceil(count / Math.max(1, room));
+export function labelStride(count: number, maxLabels: number, strides: readonly number[]): number {
+  const minimum = Math.ceil(count / Math.max(1, maxLabels));
   const largest = strides.at(-1) ?? 1;
-  return strides.find((stride) => stride >= least) ?? Math.ceil(least / largest) * largest;
+  return strides.find((stride) => stride >= minimum) ?? Math.ceil(minimum / largest) * largest;
 }
 
 export const SHADES = 5;

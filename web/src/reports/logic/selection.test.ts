@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { baseQuery, queryString, select } from "./selection.ts";
+import { baseQuery, parseSelection, queryString } from "./selection.ts";
 
 const context = { zone: "Europe/Berlin", now: Date.parse("2026-03-28T23:30:00Z"), isSupervisor: true };
-const of = (address: string, more = {}) => select(Object.fromEntries(new URLSearchParams(address)), { ...context, ...more });
+const of = (address: string, more = {}) =>
+  parseSelection(Object.fromEntries(new URLSearchParams(address)), { ...context, ...more });
 
 test("an empty address shows the overview of the last seven days in the center's zone", () => {
   expect(of("")).toMatchObject({ tab: "overview", step: "day", error: null });

@@ -1,6 +1,6 @@
 /** What the page's address selects, and the query that it becomes. */
 
-import type { Asked } from "../../staff/address.ts";
+import type { UrlQuery } from "../../staff/address.ts";
 import { type Dimension, TABS, type TabName, tabsFor, WAIT_CLASSES } from "../tabs.ts";
 import { dayCount, isDate, isZone, localTime } from "./calendar.ts";
 import {
@@ -45,13 +45,13 @@ function rangeError({ from, to }: Range): Selection["error"] {
   return dayCount(from, to) > MAX_DAYS ? "long" : null;
 }
 
-export function select(asked: Asked, context: { zone: string; now: number; isSupervisor: boolean }): Selection {
+export function parseSelection(asked: UrlQuery, context: { zone: string; now: number; isSupervisor: boolean }): Selection {
   const tab = oneOf(tabsFor(context.isSupervisor), asked["tab"]);
   const zone = asked["zone"] ?? context.zone;
   const today = localTime(context.now, isZone(zone) ? zone : "UTC").date;
   const { from = asked["to"], to = today } = asked;
   const preset = from ? "custom" : oneOf([DEFAULT_PRESET, ...PRESET_NAMES], asked["range"]);
-  const dates = { from: from ?? today, to, back: { days: 1 } };
+  const dates = { from: from ?? today, to, previousOffset: { days: 1 } };
   const error = from ? rangeError(dates) : null;
   const range = preset !== "custom" ? presetRange(preset, today) : error ? dates : customRange(dates.from, to);
   const filters = TABS[tab].filters.filter((name) => asked[name] && (context.isSupervisor || name !== "agent"));

@@ -2,7 +2,7 @@
 
 import type { Metric } from "../i18n.ts";
 
-const BETTER: Record<"up" | "down", Metric[]> = {
+const BETTER_WHEN: Record<"up" | "down", Metric[]> = {
   up: ["replies_in_time", "service_level", "csat", "mean_score", "survey_response_rate", "acceptance_rate", "bot_containment"],
   down: [
     "first_reply_time",
@@ -17,7 +17,7 @@ const BETTER: Record<"up" | "down", Metric[]> = {
   ],
 };
 
-export function judge(metric: Metric, direction: "up" | "down"): "better" | "worse" | undefined {
-  if (BETTER[direction].includes(metric)) return "better";
-  return BETTER[direction === "up" ? "down" : "up"].includes(metric) ? "worse" : undefined;
+export function rateChange(metric: Metric, direction: "up" | "down"): "better" | "worse" | undefined {
+  if (BETTER_WHEN[direction].includes(metric)) return "better";
+  return BETTER_WHEN[direction === "up" ? "down" : "up"].includes(metric) ? "worse" : undefined;
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
-import { Defined } from "./Defined.tsx";
+import { DefinitionTip } from "./DefinitionTip.tsx";
 
 interface CardProps {
   title: string;
@@ -21,7 +21,7 @@ export function Card({ title, definition, note, controls, half, children }: Card
     <section class={`report-card ${half ? "half" : ""}`} aria-labelledby={id}>
       <header>
         <h2 id={id}>
-          <Defined definition={definition}>{title}</Defined>
+          <DefinitionTip definition={definition}>{title}</DefinitionTip>
         </h2>
         <p class="grow soft small-text">{note}</p>
         {controls}

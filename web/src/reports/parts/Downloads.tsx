@@ -48,7 +48,7 @@ export function Downloads({ selection, run }: DownloadsProps) {
     entry(title, `metrics-by-${name}`, "v1/statistics", { ...baseQuery(selection), ...more });
   const scope = { from: range.from, to: range.to, zone, unit: filters.unit };
   return (
-    <Menu label={t("download")} icon={DownloadIcon} worded>
+    <Menu label={t("download")} icon={DownloadIcon} showsLabel>
       <p>{t("download.report")}</p>
       {shownTables.value.map((table) => (
         <div key={table.current.file} class="row">

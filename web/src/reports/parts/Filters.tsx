@@ -1,7 +1,7 @@
 /** The filter bar. Every control writes to the page's address. */
 
-import { ask } from "../../staff/address.ts";
-import { isLarge } from "../../staff/choices.ts";
+import { updateQuery } from "../../staff/address.ts";
+import { isLargeCenter } from "../../staff/choices.ts";
 import { ColleagueField } from "../../staff/colleagues.tsx";
 import { isSupervisor } from "../../staff/index.ts";
 import { Button } from "../../ui/index.tsx";
@@ -15,7 +15,7 @@ import { DIMENSIONS, type Dimension, TABS, WAIT_CLASSES } from "../tabs.ts";
 import { type Option, Select, Switch } from "./controls.tsx";
 
 /** Each change is a step in the browser's history. */
-const change = (changes: Record<string, string>) => ask(changes, { step: true });
+const change = (changes: Record<string, string>) => updateQuery(changes, { step: true });
 
 const ZONES = [Intl.DateTimeFormat().resolvedOptions().timeZone, "UTC", ...Intl.supportedValuesOf("timeZone")];
 
@@ -74,7 +74,7 @@ function Period({ selection: { preset, range } }: { selection: Selection }) {
       class="field"
       aria-label={t(`range.${name}`)}
       value={range[name]}
-      onChange={({ currentTarget: { value } }) => isDate(value) && ask({ ...dates, [name]: value })}
+      onChange={({ currentTarget: { value } }) => isDate(value) && updateQuery({ ...dates, [name]: value })}
     />
   );
   return (
@@ -94,7 +94,7 @@ function Period({ selection: { preset, range } }: { selection: Selection }) {
 function Filter({ dimension, filters }: { dimension: Dimension; filters: Selection["filters"] }) {
   const value = filters[dimension] ?? "";
   const known = dimension === "agent" && !isSupervisor.value ? [] : valuesOf(dimension, filters.unit);
-  if (dimension === "agent" && isSupervisor.value && isLarge.value) {
+  if (dimension === "agent" && isSupervisor.value && isLargeCenter.value) {
     const all = known.map((id) => ({ value: id, label: nameOf(dimension, id), hint: id }));
     return (
       <ColleagueField

@@ -2,12 +2,12 @@
 
 import type { ReportRow } from "../../api/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { ask, asked } from "../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../staff/address.ts";
 import { type Metric, t } from "../i18n.ts";
 import { formatShort, formatValue } from "../logic/format.ts";
 import { hasRemainder, remainder } from "../logic/overview.ts";
 import { oneOf, queryString } from "../logic/selection.ts";
-import { type Cell, NAME, type Row } from "../logic/table.ts";
+import { type Cell, NAME_COLUMN, type Row } from "../logic/table.ts";
 import { nameOf } from "../names.ts";
 import type { TableLayout } from "../tabs.ts";
 import type { View } from "../view.ts";
@@ -37,9 +37,9 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
       return {
         key: id,
         name: row.name ? displayTitle(id, row.name) : nameOf(group, id),
-        href: canNarrow ? `?${queryString({ ...asked.value, [group]: id })}` : undefined,
+        href: canNarrow ? `?${queryString({ ...urlQuery.value, [group]: id })}` : undefined,
         cells: keys.map((key) =>
-          key === TARGET ? targetCell(view, row) : view.cell(key, row, narrowed(view, id), view.targetOf(row)),
+          key === TARGET ? targetCell(view, row) : view.cell(key, row, rowScope(view, id), view.targetOf(row)),
         ),
       };
     });
@@ -50,7 +50,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
   const totalCell = (metric: Metric) =>
     hasRemainder(group) ? view.cell(metric, view.data.total, {}) : view.cell(metric, table.total, { of: group });
   const total = keys.map((key) => (key === TARGET ? BLANK : totalCell(key)));
-  const orders = [...keys, NAME].flatMap((key) => [`-${key}`, key]);
+  const orders = [...keys, NAME_COLUMN].flatMap((key) => [`-${key}`, key]);
   const parameter = layout === view.tab.tables[0] ? "sort" : `sort${view.tab.tables.indexOf(layout) + 1}`;
   const lacksAgentTime =
     layout.title === "table.time" && ["service", "queue", "channel"].some((name) => name in selection.filters);
@@ -67,9 +67,9 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
         groups.length > 1 && (
           <Switch
             label={t("by")}
-            value={oneOf([group, ...groups], asked.value["by"])}
+            value={oneOf([group, ...groups], urlQuery.value["by"])}
             options={groups.map((one) => [one, t(`one.${one}`)])}
-            onChange={(by) => ask({ by })}
+            onChange={(by) => updateQuery({ by })}
           />
         )
       }
@@ -81,7 +81,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
           columns={keys.map((key) => (key === TARGET ? { key, title: t(TARGET) } : view.column(key)))}
           rows={rows}
           total={rows.length > 1 ? total : undefined}
-          sort={{ order: oneOf(orders, asked.value[parameter]), onOrder: (order) => ask({ [parameter]: order }) }}
+          sort={{ order: oneOf(orders, urlQuery.value[parameter]), onOrder: (order) => updateQuery({ [parameter]: order }) }}
           bars={layout.bars}
           download={
             layout === view.tab.tables[0]
@@ -97,7 +97,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
 }
 
 /** A row's value replaces the filter on its dimension, except that a tag is added: all tags must match. */
-function narrowed({ data: { selection } }: View, id: string) {
+function rowScope({ data: { selection } }: View, id: string) {
   const tags = selection.group === "tag" ? (selection.filters.tag?.split(",") ?? []) : [];
   return { [selection.group]: [...new Set([...tags, id])].join() };
 }

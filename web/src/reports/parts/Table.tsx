@@ -4,12 +4,12 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Button, DownIcon, WarningIcon } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
-import { type Cell, type Column, NAME, nextOrder, type Row, sortRows } from "../logic/table.ts";
-import { Defined } from "./Defined.tsx";
+import { type Cell, type Column, NAME_COLUMN, nextOrder, type Row, sortRows } from "../logic/table.ts";
+import { DefinitionTip } from "./DefinitionTip.tsx";
 import { Downloadable } from "./Downloadable.tsx";
 
 /** Rows that are shown at first, and added by each press of "Show more". */
-const PAGE = 100;
+const PAGE_ROWS = 100;
 
 /** A value, linked to its conversations if it has any. */
 export function Figure({ cell: { text, href, heat }, children = text }: { cell: Cell; children?: ComponentChildren }) {
@@ -51,7 +51,7 @@ export function TableDownload({ label, name, columns, rows, total, sort, downloa
 
 export function Table(props: TableProps) {
   const { label, name, columns, rows, total, sort, bars } = props;
-  const [limit, setLimit] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE_ROWS);
   const sorted = sort ? sortRows(rows, columns, sort.order) : rows;
   const largest = rows.reduce((most, { cells }) => Math.max(most, cells[0]?.value ?? 0), 1);
   const figures = (cells: Cell[]) =>
@@ -64,10 +64,10 @@ export function Table(props: TableProps) {
     const direction = sort?.order === key ? "ascending" : sort?.order === `-${key}` ? "descending" : undefined;
     return (
       <th key={key} scope="col" aria-sort={direction}>
-        <Defined definition={definition} onClick={sort && (() => sort.onOrder(nextOrder(sort.order, key)))}>
+        <DefinitionTip definition={definition} onClick={sort && (() => sort.onOrder(nextOrder(sort.order, key)))}>
           {title}
           {direction && <DownIcon size="small" />}
-        </Defined>
+        </DefinitionTip>
       </th>
     );
   };
@@ -78,7 +78,7 @@ export function Table(props: TableProps) {
       <table class={bars ? "with-bars" : ""}>
         <thead>
           <tr>
-            {heading({ key: NAME, title: name })}
+            {heading({ key: NAME_COLUMN, title: name })}
             {bars && <td />}
             {columns.map(heading)}
           </tr>
@@ -109,7 +109,7 @@ export function Table(props: TableProps) {
         )}
       </table>
       {rows.length > limit && (
-        <Button small class="more" onClick={() => setLimit(limit + PAGE)}>
+        <Button small class="more" onClick={() => setLimit(limit + PAGE_ROWS)}>
           {t("table.more", { count: rows.length - limit })}
         </Button>
       )}

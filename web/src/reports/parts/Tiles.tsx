@@ -1,10 +1,10 @@
 /** The main figures of a tab, each with its change from the previous period. */
 
 import { type Metric, t } from "../i18n.ts";
-import { change, formatShort, formatValue, type Kind } from "../logic/format.ts";
-import { judge } from "../logic/verdict.ts";
+import { changeBetween, formatShort, formatValue, type Kind } from "../logic/format.ts";
+import { rateChange } from "../logic/verdict.ts";
 import type { View } from "../view.ts";
-import { Defined } from "./Defined.tsx";
+import { DefinitionTip } from "./DefinitionTip.tsx";
 import { Figure } from "./Table.tsx";
 
 export function Tiles({ view }: { view: View }) {
@@ -27,7 +27,7 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
   return (
     <div class={cell.heat} data-metric={metric}>
       <dt>
-        <Defined definition={definition}>{title}</Defined>
+        <DefinitionTip definition={definition}>{title}</DefinitionTip>
       </dt>
       <dd class="big">
         <Figure cell={cell}>{kind === "duration" ? <span>{withSmallUnits(cell.text)}</span> : cell.text}</Figure>
@@ -53,9 +53,9 @@ interface ChangeProps {
 
 function Change({ metric, current, previous, kind }: ChangeProps) {
   if (previous === null || (previous === 0 && kind === "count" && current !== 0)) return <>{t("change.none")}</>;
-  const { direction, amount = "", isPoints } = change(current, previous, kind) ?? {};
+  const { direction, amount = "", isPoints } = changeBetween(current, previous, kind) ?? {};
   if (direction === "same") return <>{t("change.same")}</>;
-  const verdict = direction && judge(metric, direction);
+  const verdict = direction && rateChange(metric, direction);
   return (
     <>
       {direction && (

@@ -5,14 +5,14 @@ import { useEffect } from "preact/hooks";
 import { encode } from "uqr";
 import type { SecondFactorEnabled, SecondFactorSecret, SignedIn } from "../../api/index.ts";
 import { Field } from "../../ui/index.tsx";
-import { callStaff, device, me, replaceToken } from "../me.ts";
+import { callStaff, deviceName, me, replaceToken } from "../me.ts";
 import { useAction } from "../requests.ts";
 import type { Credentials } from "../steps.ts";
-import { explain, t } from "./i18n.ts";
+import { accountErrorText, t } from "./i18n.ts";
 import { CodeField, type PageForm, RecoveryCodes, textOf } from "./parts.tsx";
 
 export const createSecret = (credentials: Credentials) =>
-  callStaff("POST /v1/sign-in/second-factor/secret", { body: { ...credentials, device: device() } });
+  callStaff("POST /v1/sign-in/second-factor/secret", { body: { ...credentials, device: deviceName() } });
 
 interface EnrollProps {
   Form: typeof PageForm;
@@ -26,7 +26,7 @@ interface EnrollProps {
 }
 
 export function Enroll({ Form, credentials, secret: given, replaces, onDone, onClose }: EnrollProps) {
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(accountErrorText);
   const secret = useSignal(given);
   const enabled = useSignal<SecondFactorEnabled | null>(null);
   useEffect(() => {
@@ -34,7 +34,7 @@ export function Enroll({ Form, credentials, secret: given, replaces, onDone, onC
   }, []);
   const enable = async (fields: FormData) => {
     const codes = { code: textOf(fields, "code"), current_code: textOf(fields, "current") || null };
-    const body = { ...credentials, ...codes, secret: secret.peek()?.secret ?? "", device: device() };
+    const body = { ...credentials, ...codes, secret: secret.peek()?.secret ?? "", device: deviceName() };
     const request = callStaff("POST /v1/sign-in/second-factor/enable", { body });
     if (me.peek()) await replaceToken(request.then(({ signed_in }) => signed_in));
     enabled.value = await request;

@@ -10,7 +10,7 @@ import { pageLanguage } from "../language.ts";
 import { callStaff, cancelSignIn, signIn } from "../me.ts";
 import { useAction, useResource } from "../requests.ts";
 import { sharedSignIn } from "../storage.ts";
-import { explain, t } from "./i18n.ts";
+import { accountErrorText, t } from "./i18n.ts";
 import { NewPasswordFields, newPasswordError } from "./Password.tsx";
 import { PageForm, textOf } from "./parts.tsx";
 
@@ -70,7 +70,7 @@ async function signInWithNewPassword(agent: string, password: string): Promise<v
 
 export function LinkForm({ link }: { link: AccountLinkKey }) {
   const { data, problem } = useResource(() => callStaff("POST /v1/sign-in/link", { body: link }), link.key);
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(accountErrorText);
   const save = async (password: string) => {
     await callStaff("POST /v1/sign-in/link/password", { body: { link, new: password } });
     removeLinkFromAddress();

@@ -9,7 +9,7 @@ import { FormDialog } from "../parts/FormDialog.tsx";
 import { problemText, useAction, useResource } from "../requests.ts";
 import type { Credentials } from "../steps.ts";
 import { createSecret, Enroll } from "./Enroll.tsx";
-import { explain, t } from "./i18n.ts";
+import { accountErrorText, t } from "./i18n.ts";
 import { CodeField, RecoveryCodes, textOf } from "./parts.tsx";
 
 type Task = "add" | "replace" | "renew" | "remove";
@@ -20,7 +20,7 @@ export function SecondFactorDialog({ onClose }: { onClose: () => void }) {
   const { value: task } = chosen;
   if (!task) return <Overview onChoose={(next) => (chosen.value = next)} onClose={onClose} />;
   if (task === "add" || task === "replace") return <AddApp replaces={task === "replace"} onClose={back} />;
-  return <WithCode task={task} onClose={back} />;
+  return <ConfirmWithCode task={task} onClose={back} />;
 }
 
 function tasksOf({ password, second_factor, second_factor_required }: StaffAccount): Task[] {
@@ -60,7 +60,7 @@ function Overview({ onChoose, onClose }: { onChoose: (task: Task) => void; onClo
 
 function AddApp({ replaces, onClose }: { replaces: boolean; onClose: () => void }) {
   const { busy, error, run } = useAction((problem) =>
-    problem.code === "sign_in_failed" ? tStaff("password.wrong") : explain(problem),
+    problem.code === "sign_in_failed" ? tStaff("password.wrong") : accountErrorText(problem),
   );
   const started = useSignal<{ credentials: Credentials; secret: SecondFactorSecret } | null>(null);
   const start = async (password: string) => {
@@ -84,8 +84,8 @@ function AddApp({ replaces, onClose }: { replaces: boolean; onClose: () => void 
   );
 }
 
-function WithCode({ task, onClose }: { task: "renew" | "remove"; onClose: () => void }) {
-  const { busy, error, run } = useAction(explain);
+function ConfirmWithCode({ task, onClose }: { task: "renew" | "remove"; onClose: () => void }) {
+  const { busy, error, run } = useAction(accountErrorText);
   const codes = useSignal<string[] | null>(null);
   const submit = async (body: { code: string }) => {
     if (task === "remove") return callStaff("POST /v1/agents/me/second-factor/remove", { body }).then(onClose);

@@ -4,7 +4,7 @@ import { cancelSignIn, finishSignIn, signIn } from "../me.ts";
 import { useAction } from "../requests.ts";
 import type { Credentials, SignInStep } from "../steps.ts";
 import { Enroll } from "./Enroll.tsx";
-import { explain, t } from "./i18n.ts";
+import { accountErrorText, t } from "./i18n.ts";
 import { AskAdmin, ForgotForm, LinkForm } from "./Links.tsx";
 import { TemporaryPasswordForm } from "./Password.tsx";
 import { CodeField, PageForm, textOf } from "./parts.tsx";
@@ -37,7 +37,7 @@ export function Step({ step }: { step: SignInStep }) {
 }
 
 function CodeForm({ credentials: { agent, password } }: { credentials: Credentials }) {
-  const { busy, error, run } = useAction(explain);
+  const { busy, error, run } = useAction(accountErrorText);
   return (
     <PageForm
       title={t("factor.title")}

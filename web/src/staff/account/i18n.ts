@@ -115,7 +115,7 @@ const de: Texts<typeof en> = {
 
 export const t = createTranslator(en, { de: async () => ({ default: de }) });
 
-export function explain(problem: ProblemDetails): string {
+export function accountErrorText(problem: ProblemDetails): string {
   if (problem.code === "too_many_attempts") return t("wait", { count: Math.ceil((problem.retry_ms || 1) / 60_000) });
   if (problem.code === "internal" && problem.field === "code") return t("code.noKey");
   if (problem.code === "link_invalid") return t("link.invalid");

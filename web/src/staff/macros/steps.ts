@@ -1,7 +1,7 @@
 /** The effects of a standard response as single steps, in the order in which the desk takes them. */
 
 import type { ResponseEffects } from "../../api/index.ts";
-import { agentName, availableTags, choices, colleague, isLarge, queueTitle, tagTitle } from "../choices.ts";
+import { agentName, availableTags, choices, colleague, isLargeCenter, queueTitle, tagTitle } from "../choices.ts";
 import { tMacro } from "./i18n.ts";
 
 export interface Step {
@@ -36,5 +36,5 @@ export function isUnknown({ kind, value }: Step, unit: string): boolean {
   if (kind === "add") return !availableTags(unit).includes(value);
   if (kind === "queue") return !choices.value?.queues.some((one) => one.queue === value && one.unit === unit);
   // In a large center, a colleague may not have been looked up yet.
-  return kind === "agent" && (!!colleague(value)?.disabled || !(colleague(value)?.units.includes(unit) ?? isLarge.value));
+  return kind === "agent" && (!!colleague(value)?.disabled || !(colleague(value)?.units.includes(unit) ?? isLargeCenter.value));
 }

@@ -14,8 +14,7 @@ import "./parts.css";
 interface MenuProps {
   label: string;
   icon: Icon;
-  /** Shows the label beside the icon. */
-  worded?: boolean;
+  showsLabel?: boolean;
   /** Whether the content is a form. A click inside a form does not close the popover. */
   form?: boolean;
   /** The popover's id, for `toggleMenu`. */
@@ -29,7 +28,18 @@ interface MenuProps {
   children: ComponentChildren;
 }
 
-export function Menu({ label, icon: IconComponent, worded, form, id, class: more, lazy, text, onToggle, children }: MenuProps) {
+export function Menu({
+  label,
+  icon: IconComponent,
+  showsLabel,
+  form,
+  id,
+  class: more,
+  lazy,
+  text,
+  onToggle,
+  children,
+}: MenuProps) {
   const isOpen = useSignal(false);
   const made = useId();
   const own = id ?? `menu-${made}`;
@@ -37,9 +47,16 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
   return (
     <>
       <span ref={popover.anchor} class="opener">
-        <Button small bare={!!worded} popovertarget={own} {...(worded ? {} : { iconLabel: label })} title={label} class={more}>
-          <IconComponent {...(worded ? {} : { size: "small" })} />
-          {worded && <span class="word">{text ?? label}</span>}
+        <Button
+          small
+          bare={!!showsLabel}
+          popovertarget={own}
+          {...(showsLabel ? {} : { iconLabel: label })}
+          title={label}
+          class={more}
+        >
+          <IconComponent {...(showsLabel ? {} : { size: "small" })} />
+          {showsLabel && <span class="word">{text ?? label}</span>}
         </Button>
       </span>
       <div
@@ -55,7 +72,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
           onToggle?.(box.matches(":popover-open"));
           if (!box.matches(":popover-open")) return;
           popover.place();
-          enter(box);
+          focusFirstControl(box);
         }}
         onClick={(click) => {
           if (!form && (click.target as Element).closest("button")) click.currentTarget.hidePopover();
@@ -74,7 +91,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
   );
 }
 
-function enter(box: HTMLElement): void {
+function focusFirstControl(box: HTMLElement): void {
   if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, select, button")?.focus();
 }
 
@@ -83,5 +100,5 @@ export const toggleMenu = (id: string): void => {
   const box = document.getElementById(id);
   // Move the focus immediately. A fast typist's next keystrokes arrive before the `toggle` event, and would
   // otherwise go into the reply composer.
-  if (box?.togglePopover()) enter(box);
+  if (box?.togglePopover()) focusFirstControl(box);
 };

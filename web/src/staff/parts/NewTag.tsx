@@ -6,7 +6,7 @@ import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { tStaff as t } from "../../i18n/staff.ts";
 import { Field } from "../../ui/index.tsx";
-import { learnChoices } from "../choices.ts";
+import { loadChoices } from "../choices.ts";
 import { retryStaff } from "../me.ts";
 import { useAction } from "../requests.ts";
 import { FormDialog } from "./FormDialog.tsx";
@@ -25,7 +25,7 @@ export function NewTag({ title, onCreated, onClose }: NewTagProps) {
   const { busy, error, run } = useAction(explain);
   const create = async () => {
     const { tag } = await retryStaff("POST /v1/tags", { body: { title, priority: Number(priority.value) } });
-    await learnChoices();
+    await loadChoices();
     onCreated(tag);
     onClose();
   };

@@ -5,15 +5,15 @@ import { tStaff } from "../../i18n/staff.ts";
 import { Button, CloseIcon, TagIcon } from "../../ui/index.tsx";
 import { tagTitle } from "../choices.ts";
 import { isAdmin, isSupervisor } from "../me.ts";
-import { find, meant } from "./Choose.tsx";
+import { exactMatch, filterChoices } from "./Combobox.tsx";
 import { deferred } from "./deferred.tsx";
 import { Menu } from "./Menu.tsx";
-import { tint } from "./tint.ts";
+import { tintClass } from "./tint.ts";
 
 const NewTag = deferred(async () => (await import("./NewTag.tsx")).NewTag);
 
 /** Tags that the picker lists at once; typing finds the others. */
-const SHOWN = 12;
+const ROWS_MAX = 12;
 
 interface TagsProps {
   /** The accessible name of the list. */
@@ -37,9 +37,9 @@ export function Tags({ label, addLabel, tags, available, onChange, creates, id }
   const unused = available.filter((tag) => !tags.includes(tag)).map((tag) => ({ value: tag, label: tagTitle(tag) }));
   const canAdd = onChange && (unused.length > 0 || mayCreate);
   if (tags.length === 0 && !canAdd) return null;
-  const found = find(unused, text.value).slice(0, SHOWN);
+  const found = filterChoices(unused, text.value).slice(0, ROWS_MAX);
   const all = available.map((tag) => ({ value: tag, label: tagTitle(tag) }));
-  const title = mayCreate && !meant(all, text.value.trim()) ? text.value.trim() : "";
+  const title = mayCreate && !exactMatch(all, text.value.trim()) ? text.value.trim() : "";
   const add = (tag: string | undefined, inside: Element) => {
     if (!tag && !title) return;
     inside.closest<HTMLElement>("[popover]")?.hidePopover();
@@ -50,7 +50,7 @@ export function Tags({ label, addLabel, tags, available, onChange, creates, id }
   return (
     <div class="tags" role="group" aria-label={label}>
       {tags.map((tag) => (
-        <span key={tag} class={`chip ${tint(tag)}`}>
+        <span key={tag} class={`chip ${tintClass(tag)}`}>
           {tagTitle(tag)}
           {onChange && (
             <button
@@ -64,7 +64,7 @@ export function Tags({ label, addLabel, tags, available, onChange, creates, id }
         </span>
       ))}
       {canAdd && (
-        <Menu {...(id ? { id } : {})} label={addLabel} icon={TagIcon} worded>
+        <Menu {...(id ? { id } : {})} label={addLabel} icon={TagIcon} showsLabel>
           <input
             class="field"
             aria-label={tStaff("tags.find")}
@@ -74,7 +74,7 @@ export function Tags({ label, addLabel, tags, available, onChange, creates, id }
             onKeyDown={(key) => {
               if (key.key !== "Enter" || key.isComposing) return;
               key.preventDefault();
-              add(find(unused, key.currentTarget.value)[0]?.value, key.currentTarget);
+              add(filterChoices(unused, key.currentTarget.value)[0]?.value, key.currentTarget);
             }}
           />
           {found.map(({ value, label: title }) => (

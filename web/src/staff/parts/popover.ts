@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 
 /** The minimum distance from the edge of the window, in pixels. */
-const EDGE = 8;
+const EDGE_MARGIN_PX = 8;
 
 interface PopoverOptions {
   /** Shows and hides a manual popover. Omit it if the browser opens the popover, and then call `place`. */
@@ -21,17 +21,17 @@ export function usePopover<Anchor extends HTMLElement, Box extends HTMLElement>(
   const box = useRef<Box>(null);
   const wasOpen = useRef(false);
   const place = () => {
-    const around = anchor.current?.getBoundingClientRect();
-    if (!around || !box.current) return;
+    const anchorRect = anchor.current?.getBoundingClientRect();
+    if (!anchorRect || !box.current) return;
     const { style } = box.current;
-    if (hasAnchorWidth) style.width = `${around.width}px`;
+    if (hasAnchorWidth) style.width = `${anchorRect.width}px`;
     const { offsetWidth: width, offsetHeight: height } = box.current;
-    const start = getComputedStyle(box.current).direction === "rtl" ? around.right - width : around.left;
-    const above = around.top - gap - height;
-    const below = around.bottom + gap;
-    const isBelow = side === "below" ? below + height <= innerHeight - EDGE : above <= EDGE;
-    style.left = `${Math.max(EDGE, Math.min(start, innerWidth - width - EDGE))}px`;
-    style.top = `${isBelow ? below : Math.max(EDGE, above)}px`;
+    const start = getComputedStyle(box.current).direction === "rtl" ? anchorRect.right - width : anchorRect.left;
+    const above = anchorRect.top - gap - height;
+    const below = anchorRect.bottom + gap;
+    const isBelow = side === "below" ? below + height <= innerHeight - EDGE_MARGIN_PX : above <= EDGE_MARGIN_PX;
+    style.left = `${Math.max(EDGE_MARGIN_PX, Math.min(start, innerWidth - width - EDGE_MARGIN_PX))}px`;
+    style.top = `${isBelow ? below : Math.max(EDGE_MARGIN_PX, above)}px`;
   };
   // Any render can change the size of the content.
   useLayoutEffect(() => {

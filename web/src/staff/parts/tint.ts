@@ -3,7 +3,7 @@
 import "./tint.css";
 
 /** `tint.css` has a class for each. */
-const TINTS = 6;
+const TINT_COUNT = 6;
 
-export const tint = (name: string): string =>
-  `tint tint-${[...name].reduce((hash, letter) => (hash * 31 + (letter.codePointAt(0) ?? 0)) % 65_521, 0) % TINTS}`;
+export const tintClass = (name: string): string =>
+  `tint tint-${[...name].reduce((hash, letter) => (hash * 31 + (letter.codePointAt(0) ?? 0)) % 65_521, 0) % TINT_COUNT}`;

@@ -2,7 +2,7 @@
 
 import { quoteNames } from "../../i18n/names.ts";
 import { base, Problem, uid } from "../../transport/index.ts";
-import { browserStore, callStaff, device, type Me, persist, remember, staffStore } from "../me.ts";
+import { browserStore, callStaff, deviceName, type Me, persist, setSignedIn, staffStore } from "../me.ts";
 import { isFramed, openPopup, POPUP_STATE, popupResponse, relayToOpener } from "./popup.ts";
 
 /** Why a sign-in failed; `detail` is text from the server or the provider. */
@@ -22,12 +22,12 @@ interface Pending {
 }
 
 /** Milliseconds; the node may make several requests to the provider. */
-const DEADLINE = 45_000;
-const DETAIL_LENGTH = 1_000;
+const TIMEOUT_MS = 45_000;
+const DETAIL_LENGTH_MAX = 1_000;
 
-export const fetchMethods = () => callStaff("GET /v1/sign-in", { timeoutMs: DEADLINE });
+export const fetchMethods = () => callStaff("GET /v1/sign-in", { timeoutMs: TIMEOUT_MS });
 
-async function challenge(verifier: string): Promise<string> {
+async function pkceChallenge(verifier: string): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier)));
   return btoa(String.fromCharCode(...hash))
     .replaceAll("+", "-")
@@ -36,7 +36,7 @@ async function challenge(verifier: string): Promise<string> {
 }
 
 /** Leaves for the provider, or in a frame signs in through a popup. Returns the failure, if any. */
-export async function begin(name: string): Promise<Failure | null> {
+export async function beginSso(name: string): Promise<Failure | null> {
   if (!isSecureContext) return { reason: "insecure" };
   if (isFramed()) return signInThroughPopup(name);
   const prepared = await prepare(name, uid());
@@ -56,7 +56,7 @@ async function signInThroughPopup(name: string): Promise<Failure | null> {
   }
   popup.location.href = prepared.url.href;
   const query = await popupResponse(popup);
-  return query ? exchange(query, prepared.pending, remember) : { reason: "denied" };
+  return query ? exchange(query, prepared.pending, setSignedIn) : { reason: "denied" };
 }
 
 /** The authorization request, and what its response is checked against. */
@@ -75,7 +75,7 @@ async function prepare(name: string, state: string): Promise<{ url: URL; pending
     scope: provider.scope,
     state,
     nonce,
-    code_challenge: await challenge(verifier),
+    code_challenge: await pkceChallenge(verifier),
     code_challenge_method: "S256",
     // The provider's session outlives a sign-out, and the next user of a shared computer must not inherit it.
     ...(browserStore.get("signedOut") ? { max_age: "0" } : {}),
@@ -85,7 +85,7 @@ async function prepare(name: string, state: string): Promise<{ url: URL; pending
 }
 
 /** Completes the sign-in and loads the page that the user asked for, which shows the failure if there was one. */
-export async function finish(): Promise<void> {
+export async function finishSso(): Promise<void> {
   const query = new URLSearchParams(location.search);
   if (relayToOpener(query)) return;
   const pending = staffStore.get<Pending>("sso");
@@ -105,11 +105,11 @@ async function exchange(query: URLSearchParams, pending: Pending | null, keep: (
   if (from && from.replace(/\/+$/, "") !== issuer.replace(/\/+$/, "")) return { reason: "stale" };
   if (!code) {
     const detail = [query.get("error"), query.get("error_description")].filter(Boolean).join(": ");
-    return { reason: "denied", detail: detail.slice(0, DETAIL_LENGTH) };
+    return { reason: "denied", detail: detail.slice(0, DETAIL_LENGTH_MAX) };
   }
   try {
-    const body = { provider, code, verifier, nonce, redirect: base.href, device: device() };
-    keep(await callStaff("POST /v1/sign-in", { body, timeoutMs: DEADLINE }));
+    const body = { provider, code, verifier, nonce, redirect: base.href, device: deviceName() };
+    keep(await callStaff("POST /v1/sign-in", { body, timeoutMs: TIMEOUT_MS }));
     browserStore.remove("signedOut");
     return null;
   } catch (problem) {

@@ -4,18 +4,18 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { asked } from "../../staff/address.ts";
-import { choices, hasInbox, isLarge, learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { urlQuery } from "../../staff/address.ts";
+import { choices, hasInbox, isLargeCenter, loadChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
 import { awayText, nameAndAbsence, useColleagues } from "../../staff/colleagues.tsx";
 import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
-import { find } from "../../staff/parts/Choose.tsx";
+import { filterChoices } from "../../staff/parts/Combobox.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { problemText, Resource } from "../../staff/requests.ts";
 import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
 import type { InboxWork } from "./backlog.ts";
-import { type Group, groups, loadOf } from "./board.ts";
+import { type Group, groupAgents, loadOf } from "./board.ts";
 
 const ABSENCES_REFRESH_MS = 60_000;
 
@@ -29,26 +29,26 @@ function search(rows: readonly AgentRow[], text: string, unit: string): AgentRow
     label: one.nick,
     hint: [skillLevels(one.skills), ...one.queues.map(queueTitle)].join(" "),
   }));
-  return find(all, text).map(({ one }) => live.get(one.agent) ?? { ...one, busy: one.load, reason: null, since: null });
+  return filterChoices(all, text).map(({ one }) => live.get(one.agent) ?? { ...one, busy: one.load, reason: null, since: null });
 }
 
-interface Shared {
+interface RowContext {
   supervisor: SupervisorState;
   workOf: InboxWork;
 }
 
-export function Agents({ agents, supervisor, workOf }: Shared & { agents: readonly AgentRow[] }) {
-  const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
+export function Agents({ agents, supervisor, workOf }: RowContext & { agents: readonly AgentRow[] }) {
+  const signedInCount = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
   const typed = useSignal("");
-  const [text, unit] = [isLarge.value ? typed.value.trim() : "", asked.value["unit"] ?? ""];
-  const empty = useColleagues(() => (text ? [text] : []), unit, true);
-  const all = [...groups(text ? search(agents, text, unit) : agents)].filter(([, list]) => list.length > 0);
+  const [text, unit] = [isLargeCenter.value ? typed.value.trim() : "", urlQuery.value["unit"] ?? ""];
+  const emptyText = useColleagues(() => (text ? [text] : []), unit, true);
+  const all = [...groupAgents(text ? search(agents, text, unit) : agents)].filter(([, list]) => list.length > 0);
   return (
-    <section class={isLarge.value ? "card agents many" : "card agents"} aria-labelledby="agents">
+    <section class={isLargeCenter.value ? "card agents many" : "card agents"} aria-labelledby="agents">
       <h2 id="agents">
-        {tWatch("agents.title")} <span>{tWatch("agents.signedIn", { count: here })}</span>
+        {tWatch("agents.title")} <span>{tWatch("agents.signedIn", { count: signedInCount })}</span>
       </h2>
-      {isLarge.value && (
+      {isLargeCenter.value && (
         <div class="group">
           <input
             type="search"
@@ -60,7 +60,7 @@ export function Agents({ agents, supervisor, workOf }: Shared & { agents: readon
           />
         </div>
       )}
-      {all.length === 0 && <p class="none">{text ? empty : tWatch("agents.none")}</p>}
+      {all.length === 0 && <p class="none">{text ? emptyText : tWatch("agents.none")}</p>}
       {all.map(([group, list]) => (
         <div key={group} class="group">
           <h3>
@@ -73,7 +73,7 @@ export function Agents({ agents, supervisor, workOf }: Shared & { agents: readon
           </ul>
         </div>
       ))}
-      {!isLarge.value && <OnLeave unit={unit} />}
+      {!isLargeCenter.value && <OnLeave unit={unit} />}
       {hasInbox() && <Assigned />}
     </section>
   );
@@ -82,7 +82,7 @@ export function Agents({ agents, supervisor, workOf }: Shared & { agents: readon
 /** It needs all colleagues, which the page of a large center does not have. */
 function OnLeave({ unit }: { unit: string }) {
   useEffect(() => {
-    const timer = setInterval(() => void learnChoices(), ABSENCES_REFRESH_MS);
+    const timer = setInterval(() => void loadChoices(), ABSENCES_REFRESH_MS);
     return () => clearInterval(timer);
   }, []);
   const away = (choices.value?.agents ?? []).filter((one) => awayText(one) && (!unit || one.units.includes(unit)));
@@ -133,7 +133,7 @@ function Assigned() {
   );
 }
 
-function Agent({ row, group, supervisor, workOf }: Shared & { row: AgentRow; group: Group }) {
+function Agent({ row, group, supervisor, workOf }: RowContext & { row: AgentRow; group: Group }) {
   const { agent, nick, busy, capacity, reason, since } = row;
   const isFollowed = supervisor.followed.value.includes(agent);
   const name = isolate(nick);

@@ -7,17 +7,17 @@ import { waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
 import type { InboxWork } from "./backlog.ts";
 import { worstFirst } from "./board.ts";
-import { useStill } from "./still.ts";
-import { minutes, type Trend } from "./trend.ts";
+import { useFrozenOrder } from "./still.ts";
+import { samplesOf, type Trend } from "./trend.ts";
 
 /** Columns with their classes. A narrow table hides `estimate` and `hour`. */
-const LIVE_CHATS = [
+const LIVE_CHAT_COLUMNS = [
   ["queues.line", "n"],
   ["queues.longest", "n"],
   ["queues.estimate", "n estimate"],
   ["queues.hour", "hour"],
 ] as const;
-const ALL_CHANNELS = [
+const ALL_CHANNEL_COLUMNS = [
   ["backlog.title", "n"],
   ["backlog.oldest", "n"],
   ["backlog.replies", "n estimate"],
@@ -35,7 +35,7 @@ export function Queues({ queues, trend, workOf }: Figures & { queues: readonly Q
   // A customer in a live queue is more urgent than any backlog.
   const rank = (row: QueueRow) => (row.waiting > 0 ? Number.MAX_SAFE_INTEGER : (workOf?.(row.queue).waiting ?? 0));
   const sorted = worstFirst(queues).sort((a, b) => rank(b) - rank(a));
-  const { list, hands } = useStill(sorted, ({ queue }) => queue);
+  const { list, hands } = useFrozenOrder(sorted, ({ queue }) => queue);
   return (
     <section class="card" aria-labelledby="queues">
       <h2 id="queues">
@@ -50,7 +50,7 @@ export function Queues({ queues, trend, workOf }: Figures & { queues: readonly Q
               <th scope="col">
                 <span class="unseen">{tWatch("queues.name")}</span>
               </th>
-              {(workOf ? ALL_CHANNELS : LIVE_CHATS).map(([key, kind]) => (
+              {(workOf ? ALL_CHANNEL_COLUMNS : LIVE_CHAT_COLUMNS).map(([key, kind]) => (
                 <th key={key} scope="col" class={kind}>
                   {tWatch(key)}
                 </th>
@@ -103,7 +103,7 @@ function Queue({ row, trend, workOf }: Figures & { row: QueueRow }) {
       <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? waitTime(row.wait_s) : "–"}</td>
       {!work && (
         <td class="hour">
-          <Hour counts={minutes(trend, queue, now.value)} />
+          <Sparkline counts={samplesOf(trend, queue, now.value)} />
         </td>
       )}
       <td class={`n ${waiting > 0 && ready === 0 ? "bad" : ""}`}>{ready}</td>
@@ -116,7 +116,7 @@ const WIDTH = 110;
 const HEIGHT = 20;
 
 /** A sparkline of the number of waiting customers, with gaps for the minutes when the page was closed. */
-function Hour({ counts }: { counts: readonly (number | undefined)[] }) {
+function Sparkline({ counts }: { counts: readonly (number | undefined)[] }) {
   const most = Math.max(0, ...counts.map((count) => count ?? 0));
   const step = WIDTH / (counts.length - 1);
   const point = (count: number, at: number) =>

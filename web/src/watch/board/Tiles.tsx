@@ -1,14 +1,14 @@
 /** The key figures of the monitor and the wallboard. */
 
 import type { Backlog, Board } from "../../api/index.ts";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { channelTitle, queueTitle } from "../../staff/choices.ts";
 import { now, secondsSince, waitAge, waitTime } from "../../staff/index.ts";
-import { type Heat, limit, waitOf } from "../../staff/waitLimit.ts";
+import { type Heat, waitLimit, waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
 import { oldestFirst, repliesInTime } from "./backlog.ts";
 import { isActive, loadOf } from "./board.ts";
-import { minutes, type Trend } from "./trend.ts";
+import { samplesOf, type Trend } from "./trend.ts";
 
 export function Tiles({ board, backlog, trend }: { board: Board; backlog: Backlog | null; trend: Trend }) {
   const { queues, agents, open, more } = board;
@@ -17,12 +17,12 @@ export function Tiles({ board, backlog, trend }: { board: Board; backlog: Backlo
     .filter((queue) => queue.longest_since)
     .sort((a, b) => (a.longest_since ?? "").localeCompare(b.longest_since ?? ""))[0];
   const wait = waitOf(worst?.longest_since);
-  const here = agents.filter(({ state }) => state === "ready" || state === "not_ready");
-  const ready = here.filter((agent) => agent.state === "ready" && loadOf(agent) < agent.capacity);
-  const room = ready.reduce((sum, agent) => sum + agent.capacity - loadOf(agent), 0);
+  const signedIn = agents.filter(({ state }) => state === "ready" || state === "not_ready");
+  const ready = signedIn.filter((agent) => agent.state === "ready" && loadOf(agent) < agent.capacity);
+  const freeCapacity = ready.reduce((sum, agent) => sum + agent.capacity - loadOf(agent), 0);
   // A large center's board omits agents.
   const atLeast = (count: number) => (more.agents > 0 ? `${count}+` : count);
-  const before = queues.map(({ queue }) => minutes(trend, queue, now.value)[0]);
+  const before = queues.map(({ queue }) => samplesOf(trend, queue, now.value)[0]);
   const hourAgo = before.every((count) => count !== undefined)
     ? before.reduce((sum, count) => (sum ?? 0) + (count ?? 0), 0)
     : undefined;
@@ -37,20 +37,22 @@ export function Tiles({ board, backlog, trend }: { board: Board; backlog: Backlo
         name={tWatch("tile.longestInQueue")}
         value={worst ? waitTime(wait.seconds) : "–"}
         more={
-          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: waitTime(limit.value) }) : tWatch("tile.noQueue")
+          worst
+            ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: waitTime(waitLimit.value) })
+            : tWatch("tile.noQueue")
         }
         heat={wait.heat}
       />
       <Tile
         name={tWatch("tile.room")}
         value={String(atLeast(ready.length))}
-        more={tWatch("tile.signedIn", { count: atLeast(here.length) })}
+        more={tWatch("tile.signedIn", { count: atLeast(signedIn.length) })}
         heat={waiting > 0 && ready.length === 0 && more.agents === 0 ? "hot" : ""}
       />
       <Tile
         name={tWatch("tile.open")}
         value={String(open.filter(isActive).length + more.open)}
-        more={tWatch("tile.more", { count: atLeast(room) })}
+        more={tWatch("tile.more", { count: atLeast(freeCapacity) })}
       />
       {backlog && <BacklogTiles board={board} backlog={backlog} />}
       {!!board.follow_ups && (
@@ -64,7 +66,7 @@ function BacklogTiles({ board, backlog }: { board: Board; backlog: Backlog }) {
   const { waiting, oldest_since: since } = backlog.total;
   const [channel] = oldestFirst(backlog)[0] ?? [];
   // The board counts the unattended conversations of all units together.
-  const unattended = asked.value["unit"] ? undefined : board.unattended;
+  const unattended = urlQuery.value["unit"] ? undefined : board.unattended;
   return (
     <>
       <Tile

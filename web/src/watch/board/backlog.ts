@@ -4,7 +4,7 @@ import { useComputed } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { Backlog, Board } from "../../api/index.ts";
 import { language } from "../../i18n/index.ts";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { callStaff, isSupervisor, now } from "../../staff/index.ts";
 import { useResource } from "../../staff/requests.ts";
 
@@ -17,7 +17,7 @@ function usePolled<T>(isWanted: boolean, read: (unit: string | undefined) => Pro
   const tick = useComputed(() => Math.floor(now.value / REFRESH_MS)).value;
   const revision = useRef(tick);
   if (!document.hidden) revision.current = tick;
-  const unit = asked.value["unit"] || undefined;
+  const unit = urlQuery.value["unit"] || undefined;
   return useResource(async () => (isWanted ? read(unit) : null), `${unit} ${isWanted}`, revision.current).data.value;
 }
 
@@ -51,7 +51,7 @@ export const oldestFirst = ({ rows }: Backlog) =>
 
 /** Today's share of one channel, or of all. */
 export function repliesInTime({ today }: Board, channel?: string): string {
-  const unit = asked.value["unit"];
+  const unit = urlQuery.value["unit"];
   const rows = (today?.inbox ?? []).filter((row) => (!channel || row.channel === channel) && (!unit || row.unit === unit));
   const inTime = rows.reduce((sum, row) => sum + row.in_time, 0);
   const all = rows.reduce((sum, row) => sum + row.late, inTime);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Board, QueueRow } from "../../api/index.ts";
 import { heat } from "../../staff/waitLimit.ts";
-import { groups, isActive, worstFirst } from "./board.ts";
-import { hold } from "./still.ts";
-import { grow, minutes } from "./trend.ts";
+import { groupAgents, isActive, worstFirst } from "./board.ts";
+import { keepOrder } from "./still.ts";
+import { addSample, samplesOf } from "./trend.ts";
 
 const queue = (name: string, waiting: number, since: string | null, ready = 1): QueueRow => ({
   queue: name,
@@ -45,7 +45,7 @@ test("queues are sorted by the longest wait, then by having no ready agent", () 
 });
 
 test("a signed-out agent is flagged with open conversations, and omitted without", () => {
-  const all = groups([
+  const all = groupAgents([
     agent("Hugo", "signed_out", 2),
     agent("Ida", "signed_out", 0),
     agent("Ann", "ready", 1),
@@ -65,17 +65,17 @@ test("a wait is amber from two thirds of the limit and red when it is over", () 
 });
 
 test("a frozen list appends new rows and keeps removed ones visible", () => {
-  const held = hold(["a", "b", "c"], ["d", "c", "a"], (row) => row);
+  const held = keepOrder(["a", "b", "c"], ["d", "c", "a"], (row) => row);
   expect(held.map(({ row, gone }) => (gone ? `(${row})` : row))).toEqual(["a", "(b)", "c", "d"]);
 });
 
 test("the last hour has a number for each sampled minute", () => {
   const start = 1_000_000 * 60_000;
-  let trend = grow({}, [queue("web", 3, null)], start);
-  trend = grow(trend, [queue("web", 1, null)], start + 20_000);
-  trend = grow(trend, [queue("web", 5, null)], start + 2 * 60_000);
-  expect(minutes(trend, "web", start + 2 * 60_000).slice(-4)).toEqual([undefined, 3, undefined, 5]);
-  expect(minutes(grow(trend, [queue("web", 0, null)], start + 3_600_000), "web", start + 3_600_000)[0]).toBeUndefined();
+  let trend = addSample({}, [queue("web", 3, null)], start);
+  trend = addSample(trend, [queue("web", 1, null)], start + 20_000);
+  trend = addSample(trend, [queue("web", 5, null)], start + 2 * 60_000);
+  expect(samplesOf(trend, "web", start + 2 * 60_000).slice(-4)).toEqual([undefined, 3, undefined, 5]);
+  expect(samplesOf(addSample(trend, [queue("web", 0, null)], start + 3_600_000), "web", start + 3_600_000)[0]).toBeUndefined();
 });
 
 test("a completed conversation that waits for its rating is not listed", () => {

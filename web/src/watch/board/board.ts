@@ -27,7 +27,7 @@ export type Group = "look" | "room" | "full" | "away";
  * Groups agents by availability. The `look` group needs a supervisor's attention: its agents have signed out
  * and left conversations unattended. Other signed-out agents are omitted.
  */
-export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
+export function groupAgents(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   const out = new Map<Group, AgentRow[]>([
     ["look", []],
     ["room", []],

@@ -6,34 +6,34 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 
-export interface Still<Row> {
+export interface FrozenRow<Row> {
   row: Row;
   /** Whether the row has been removed from the data. Such a row stays visible while the list is frozen. */
   gone: boolean;
 }
 
 /** Returns the rows in their previous order, followed by the new rows. */
-export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (row: Row) => string): Still<Row>[] {
+export function keepOrder<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (row: Row) => string): FrozenRow<Row>[] {
   const fresh = new Map(rows.map((row) => [keyOf(row), row]));
-  const stood = before.map((row) => {
+  const kept = before.map((row) => {
     const now = fresh.get(keyOf(row));
     fresh.delete(keyOf(row));
     return { row: now ?? row, gone: now === undefined };
   });
-  return [...stood, ...[...fresh.values()].map((row) => ({ row, gone: false }))];
+  return [...kept, ...[...fresh.values()].map((row) => ({ row, gone: false }))];
 }
 
 /**
  * Returns the rows to render, and the event handlers that freeze the order of the rows. `question` identifies
  * the list's filter. When the filter changes, the frozen order is discarded.
  */
-export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string, question = "") {
+export function useFrozenOrder<Row>(rows: readonly Row[], keyOf: (row: Row) => string, filterKey = "") {
   const isTouched = useSignal(false);
   const before = useRef<readonly Row[]>(rows);
-  const asked = useRef(question);
-  const isSame = asked.current === question;
-  asked.current = question;
-  const list = isTouched.value && isSame ? hold(before.current, rows, keyOf) : rows.map((row) => ({ row, gone: false }));
+  const lastFilterKey = useRef(filterKey);
+  const isSame = lastFilterKey.current === filterKey;
+  lastFilterKey.current = filterKey;
+  const list = isTouched.value && isSame ? keepOrder(before.current, rows, keyOf) : rows.map((row) => ({ row, gone: false }));
   before.current = list.map(({ row }) => row);
   const touch = (on: boolean) => () => (isTouched.value = on);
   return {

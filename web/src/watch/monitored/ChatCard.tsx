@@ -6,7 +6,7 @@ import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
-import { waitTime, way } from "../../staff/index.ts";
+import { pageLink, waitTime } from "../../staff/index.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { waitOf } from "../../staff/waitLimit.ts";
@@ -22,7 +22,7 @@ const PendingApproval = deferred(async () => (await import("./PendingApproval.ts
 const MODES: Exclude<Mode, "none">[] = ["unseen", "coach", "open"];
 
 /** Labels of rejected writes that have no text. */
-const WRITES: Record<string, Parameters<typeof tWatch>[0]> = { join: "seat.part", leave: "seat.part" };
+const OPERATION_LABELS: Record<string, Parameters<typeof tWatch>[0]> = { join: "seat.part", leave: "seat.part" };
 
 export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor: SupervisorState }) {
   const { model } = chat;
@@ -57,7 +57,7 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
         <Pending
           model={model}
           explain={staffErrorText}
-          describeWrite={(entry) => describeMessageWrite(entry) ?? tWatch(WRITES[entry.frame.op] ?? "seat.more")}
+          describeWrite={(entry) => describeMessageWrite(entry) ?? tWatch(OPERATION_LABELS[entry.frame.op] ?? "seat.more")}
           onEdit={(text, { frame }) => {
             const draft = chat.draft(frame.audience === "staff" ? "staff" : "all");
             draft.value = draft.value ? `${text}\n${draft.value}` : text;
@@ -71,7 +71,7 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
         <footer>
           {isMine ? (
             <p class="under">
-              {tWatch("seat.yours")} <a {...way("watch", "inbox")}>{tWatch("seat.desk")}</a>
+              {tWatch("seat.yours")} <a {...pageLink("watch", "inbox")}>{tWatch("seat.desk")}</a>
             </p>
           ) : (
             <ModeSwitch chat={chat} supervisor={supervisor} />
@@ -109,24 +109,24 @@ function ActionMenu({
   name: string;
   supervisor: SupervisorState;
 }) {
-  const { take } = supervisor;
-  const isComing = take.wanted.value.has(session);
+  const { takeOver: take } = supervisor;
+  const isTaking = take.pending.value.has(session);
   return (
     <Menu label={tWatch("seat.more")} icon={MoreIcon}>
-      <Button bare onClick={() => (supervisor.dialog.value = { what: "hand", session, name })}>
+      <Button bare onClick={() => (supervisor.dialog.value = { kind: "hand", session, name })}>
         {tWatch("act.hand")}
       </Button>
-      {summary.value.agent !== supervisor.me && (isComing || take.isPossible) && (
-        <Button bare disabled={isComing} onClick={() => void take.go(session, summary.value.agent || null)}>
-          {tWatch(isComing ? "act.taking" : "act.take")}
+      {summary.value.agent !== supervisor.me && (isTaking || take.isPossible) && (
+        <Button bare disabled={isTaking} onClick={() => void take.pull(session, summary.value.agent || null)}>
+          {tWatch(isTaking ? "act.taking" : "act.take")}
         </Button>
       )}
-      <Button bare onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}>
+      <Button bare onClick={() => (supervisor.dialog.value = { kind: "routing", session, name })}>
         {tWatch("act.routingLong")}
       </Button>
       <Button
         bare
-        onClick={() => (supervisor.dialog.value = { what: "close", session, name, after: model.events.peek().at(-1)?.seq })}
+        onClick={() => (supervisor.dialog.value = { kind: "close", session, name, after: model.events.peek().at(-1)?.seq })}
       >
         {tWatch("act.close")}
       </Button>

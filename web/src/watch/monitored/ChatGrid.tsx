@@ -9,13 +9,15 @@ import { ChatCard } from "./ChatCard.tsx";
 
 export function ChatGrid({ supervisor }: { supervisor: SupervisorState }) {
   const chats = supervisor.chats.value;
-  const over = chats.filter(({ summary }) => summary.value.isOver).length;
+  const endedCount = chats.filter(({ summary }) => summary.value.isOver).length;
   const isShown = (agent: string) =>
-    chats.some(({ followed, summary: { value } }) => followed === agent || (value.agent === agent && !value.isOver));
-  const quiet = supervisor.followed.value.filter((agent) => !isShown(agent));
+    chats.some(
+      ({ followedAgent: followed, summary: { value } }) => followed === agent || (value.agent === agent && !value.isOver),
+    );
+  const idleAgents = supervisor.followed.value.filter((agent) => !isShown(agent));
   return (
     <section class="seats" aria-label={tWatch("seats.title")}>
-      {(supervisor.followed.value.length > 0 || over > 0) && (
+      {(supervisor.followed.value.length > 0 || endedCount > 0) && (
         <header>
           {supervisor.followed.value.map((agent) => (
             <span key={agent} class="chip">
@@ -31,9 +33,9 @@ export function ChatGrid({ supervisor }: { supervisor: SupervisorState }) {
             </span>
           ))}
           <span class="grow" />
-          {over > 0 && (
+          {endedCount > 0 && (
             <Button bare small onClick={() => supervisor.dismissEnded()}>
-              {tWatch("seats.clear", { count: over })}
+              {tWatch("seats.clear", { count: endedCount })}
             </Button>
           )}
         </header>
@@ -42,7 +44,7 @@ export function ChatGrid({ supervisor }: { supervisor: SupervisorState }) {
         {chats.map((chat) => (
           <ChatCard key={chat.session} chat={chat} supervisor={supervisor} />
         ))}
-        {quiet.map((agent) => (
+        {idleAgents.map((agent) => (
           <p key={agent} class="seat none">
             {tWatch("seats.quiet", { name: isolate(agentName(agent)) })}
           </p>

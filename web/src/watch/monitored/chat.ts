@@ -12,26 +12,31 @@ export class MonitoredChat {
   readonly model: ConversationModel;
   readonly summary: ReadonlySignal<Summary>;
   /** The followed agent whose conversation this is; empty if the supervisor opened it directly. */
-  followed: string;
+  followedAgent: string;
   private readonly store: Store;
-  private next: Summary = EMPTY_SUMMARY;
+  private latestSummary: Summary = EMPTY_SUMMARY;
 
   constructor(
     session: string,
-    { socket, store, me, followed = "" }: { socket: StaffSocket; store: Store; me: string; followed?: string },
+    {
+      socket,
+      store,
+      me,
+      followedAgent: followed = "",
+    }: { socket: StaffSocket; store: Store; me: string; followedAgent?: string },
   ) {
     this.session = session;
     this.store = store;
-    this.followed = followed;
+    this.followedAgent = followed;
     this.model = socket.open(session, {
       serverResumes: followed !== "",
       onEvent: (event) => {
-        this.next = summarize(this.next, event, me);
+        this.latestSummary = summarize(this.latestSummary, event, me);
         if (mayBeErasure(event)) setTimeout(() => checkErased(session), ERASED_AFTER_MS);
       },
     });
     // Updates in the same batches as the model's events.
-    this.summary = computed(() => (this.model.events.value.length ? this.next : EMPTY_SUMMARY));
+    this.summary = computed(() => (this.model.events.value.length ? this.latestSummary : EMPTY_SUMMARY));
   }
 
   /** Internal and public drafts are separate, so that neither is sent to the wrong audience. */

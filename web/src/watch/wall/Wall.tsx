@@ -6,11 +6,11 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Board, QueueRow, TodayRow } from "../../api/index.ts";
-import { asked } from "../../staff/address.ts";
-import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
+import { urlQuery } from "../../staff/address.ts";
+import { choices, loadChoices, queueTitle } from "../../staff/choices.ts";
 import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket, waitTime } from "../../staff/index.ts";
 import { readPreferences } from "../../staff/language.ts";
-import { keepTime } from "../../staff/time.ts";
+import { startClock } from "../../staff/time.ts";
 import { waitOf } from "../../staff/waitLimit.ts";
 import { Store, uid } from "../../transport/index.ts";
 import { useBacklog } from "../board/backlog.ts";
@@ -18,7 +18,7 @@ import { worstFirst } from "../board/board.ts";
 import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
 import { tWatch } from "../i18n.ts";
-import { nightly } from "./nightly.ts";
+import { startNightlyReload } from "./nightly.ts";
 import { ServiceLevel, Today } from "./Today.tsx";
 
 import "./wall.css";
@@ -27,38 +27,38 @@ import "./wall.css";
  * The wallboard shows only this many of the most urgent queues, so that the table stays readable from a
  * distance.
  */
-const ROWS = 8;
+const QUEUES_SHOWN_MAX = 8;
 
 export function Wall() {
-  const who = me.value;
-  return who ? <Screen key={who.agent} who={who} /> : <SignIn />;
+  const user = me.value;
+  return user ? <Screen key={user.agent} user={user} /> : <SignIn />;
 }
 
-function Screen({ who }: { who: Me }) {
+function Screen({ user }: { user: Me }) {
   const board = useSignal<Board | null>(null);
   useEffect(() => void readPreferences(), []);
   const socket = useMemo(() => {
-    const made: StaffSocket = new StaffSocket(who, {
+    const created: StaffSocket = new StaffSocket(user, {
       store: new Store("sessionStorage", "holdfast.wall."),
       onFrame: (frame) => {
         if (frame.board) board.value = frame.board;
       },
       onConnect: () => {
-        void learnChoices();
-        made.send({ op: "follow", id: uid(), what: "board" });
+        void loadChoices();
+        created.send({ op: "follow", id: uid(), what: "board" });
       },
     });
-    return made;
+    return created;
   }, []);
   useEffect(() => {
     socket.start();
-    const ends = [keepTime(() => socket.lastReceivedAt), nightly(), stayAwake()];
+    const ends = [startClock(() => socket.lastReceivedAt), startNightlyReload(), stayAwake()];
     return () => {
       socket.stop();
       for (const end of ends) end();
     };
   }, []);
-  const unit = asked.value["unit"] ?? "";
+  const unit = urlQuery.value["unit"] ?? "";
   const title = choices.value?.units.find((one) => one.unit === unit)?.title || unit;
   return (
     <main class={`wall ${isCurrent.value ? "" : "lost"}`}>
@@ -108,7 +108,7 @@ function Figures({ board }: { board: Board }) {
           </thead>
           <tbody>
             {worstFirst(board.queues)
-              .slice(0, ROWS)
+              .slice(0, QUEUES_SHOWN_MAX)
               .map((row) => (
                 <Queue key={row.queue} row={row} today={today?.filter(({ queue }) => queue === row.queue)} />
               ))}

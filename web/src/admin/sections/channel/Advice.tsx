@@ -1,5 +1,5 @@
 import { serverLanguage, serverText } from "../../../i18n/server/index.ts";
-import { asked } from "../../../staff/address.ts";
+import { urlQuery } from "../../../staff/address.ts";
 import { Prose } from "../../parts/Prose.tsx";
 
 /** A finding of the server. It names the console's button and fields instead of the command and keys. */
@@ -8,7 +8,7 @@ export function Advice({ text, section = "channel" }: { text: string; section?: 
   return (
     <Prose
       section={section}
-      name={asked.value["name"]}
+      name={urlQuery.value["name"]}
       lang={serverLanguage(text)}
       text={serverText(text).replace(/(run) `holdfast channel try NAME --register`/gi, register)}
     />

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { Button } from "../../../ui/index.tsx";
 import { useDraft } from "../../model/draft.ts";
 import type { StoredEntry } from "../../model/edits.ts";
@@ -32,14 +32,14 @@ export default function ChannelSetup({ stored, values, status }: ChannelSetupPro
   const content = useRef<HTMLElement>(null);
   const [provider, isNew] = [providerOf(values["kind"]), !stored.base];
   const steps = STEPS.filter((one) => one !== "templates" || provider === "whatsapp");
-  const step = (!isNew && steps.find((one) => one === asked.value["step"])) || "account";
+  const step = (!isNew && steps.find((one) => one === urlQuery.value["step"])) || "account";
   const next = steps[steps.indexOf(step) + 1];
   // A new channel continues with this step as soon as it is applied.
   useEffect(() => {
-    if (isNew) ask({ step: "connect" });
-  }, [isNew, asked.value["step"]]);
+    if (isNew) updateQuery({ step: "connect" });
+  }, [isNew, urlQuery.value["step"]]);
   const open = (one: string) => {
-    ask({ step: one }, { step: true });
+    updateQuery({ step: one }, { step: true });
     content.current?.focus();
   };
   return (

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { iconOfKind } from "../../../channels/Badge.tsx";
 import { Field } from "../../../ui/index.tsx";
 import { tAdmin } from "../../i18n.ts";
-import { type Catalog, type Listed, useCatalog } from "../../model/catalog.ts";
+import { type Catalog, type CatalogEntry, useCatalog } from "../../model/catalog.ts";
 import { activeVersion, entrySchema, overview } from "../../model/center.ts";
 import { type Draft, useDraft } from "../../model/draft.ts";
 import { asFlag, type Values, withKey } from "../../model/values.ts";
@@ -15,7 +15,7 @@ import { tChannel as t } from "./i18n.ts";
 import { PROVIDERS, providerOf } from "./providers.ts";
 
 /** Adds what the channel needs to the draft, and returns its first values. */
-async function prepare(draft: Draft, catalog: Catalog, kind: string, service: Listed | undefined): Promise<Values> {
+async function prepare(draft: Draft, catalog: Catalog, kind: string, service: CatalogEntry | undefined): Promise<Values> {
   const values = withKey({ kind }, "service", service?.name);
   // Customers on a channel do not wait online.
   if (service && !asFlag(service.values["async"])) draft.put(service, { ...service.values, async: true });

@@ -5,25 +5,25 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef } from "preact/hooks";
 import { useResource } from "../../../staff/requests.ts";
 import { EntryForm, findingsOf } from "../../form/EntryForm.tsx";
-import { countOf, readEntry } from "../../model/center.ts";
+import { entryCount, readEntry } from "../../model/center.ts";
 import { useDraft } from "../../model/draft.ts";
 import type { StoredEntry } from "../../model/edits.ts";
-import { same, type Value, type Values, withKey } from "../../model/values.ts";
+import { deepEqual, type Value, type Values, withKey } from "../../model/values.ts";
 import { tChannel as t } from "./i18n.ts";
 
 const HOSTS = ["gmail", "microsoft", "other"] as const;
-const OAUTH = ["oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope"];
-const MAIL_KEYS = ["smtp", "from", "username", "password", "connections", ...OAUTH];
+const OAUTH_KEYS = ["oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope"];
+const MAIL_KEYS = ["smtp", "from", "username", "password", "connections", ...OAUTH_KEYS];
 const TOKEN_URL = /^https:\/\/login\.microsoftonline\.com\/([^/]*)\/oauth2\/v2\.0\/token$/;
 
-const PRESETS: Record<(typeof HOSTS)[number], { values: Values; asks: string[] }> = {
+const PRESETS: Record<(typeof HOSTS)[number], { values: Values; askedKeys: string[] }> = {
   gmail: {
     values: {
       imap: "imaps://imap.gmail.com",
       smtp: "smtp://smtp.gmail.com:587?tls=required",
       authentication_server: "mx.google.com",
     },
-    asks: ["from", "password"],
+    askedKeys: ["from", "password"],
   },
   microsoft: {
     values: {
@@ -32,9 +32,9 @@ const PRESETS: Record<(typeof HOSTS)[number], { values: Values; asks: string[] }
       microsoft_authentication: true,
       connections: 1,
     },
-    asks: ["from", "oauth_client_id", "oauth_client_secret"],
+    askedKeys: ["from", "oauth_client_id", "oauth_client_secret"],
   },
-  other: { values: {}, asks: ["imap", "smtp", "from", "username", "password", "authentication_server"] },
+  other: { values: {}, askedKeys: ["imap", "smtp", "from", "username", "password", "authentication_server"] },
 };
 
 function Row({ label, help, children }: { label: string; help: string; children: (input: { id: string }) => ComponentChildren }) {
@@ -64,7 +64,7 @@ export function Mailbox({ stored, values, keys }: { stored: StoredEntry; values:
   const choose = (next: (typeof HOSTS)[number] = "other") => {
     const obsolete = [
       ...Object.keys(PRESETS[host].values),
-      ...OAUTH,
+      ...OAUTH_KEYS,
       "oauth_refresh_token",
       "password",
       "authentication_server",
@@ -77,11 +77,11 @@ export function Mailbox({ stored, values, keys }: { stored: StoredEntry; values:
       stored,
       withKey(values, "oauth_token_url", id ? `https://login.microsoftonline.com/${id}/oauth2/v2.0/token` : undefined),
     );
-  const { asks } = PRESETS[host];
-  const unused = stored.base ? [] : [...PRESETS.other.asks, "microsoft_authentication"];
+  const { askedKeys } = PRESETS[host];
+  const unused = stored.base ? [] : [...PRESETS.other.askedKeys, "microsoft_authentication"];
   const isNeeded = (key: string) =>
     findingsOf(draft, stored).errors.some((error) => error.key === key) || (key in values && !(key in PRESETS[host].values));
-  const rest = keys.filter((key) => !asks.includes(key) && (!unused.includes(key) || isNeeded(key)));
+  const rest = keys.filter((key) => !askedKeys.includes(key) && (!unused.includes(key) || isNeeded(key)));
   return (
     <>
       <div class="admin-fields">
@@ -115,22 +115,22 @@ export function Mailbox({ stored, values, keys }: { stored: StoredEntry; values:
           </Row>
         )}
       </div>
-      <EntryForm stored={stored} only={asks} />
-      {!stored.base && countOf("mail") === 0 && <AsMailServer version={stored.version} values={values} />}
-      {stored.base && countOf("mail") > 0 && <SamePassword base={stored.base} password={values["password"]} />}
+      <EntryForm stored={stored} only={askedKeys} />
+      {!stored.base && entryCount("mail") === 0 && <CopyToMailToggle version={stored.version} values={values} />}
+      {stored.base && entryCount("mail") > 0 && <CopyPasswordToggle base={stored.base} password={values["password"]} />}
       <EntryForm stored={stored} only={rest} />
     </>
   );
 }
 
 /** Keeps a copy of a new mailbox's login in `[mail]`, which has no refresh token. */
-function AsMailServer({ version, values }: { version: number; values: Values }) {
+function CopyToMailToggle({ version, values }: { version: number; values: Values }) {
   const draft = useDraft();
   const entry = { section: "mail", name: "", version };
   const copy = values["oauth_refresh_token"]
     ? undefined
     : MAIL_KEYS.reduce<Values>((all, key) => withKey(all, key, values[key]), {});
-  const isOn = useSignal(copy !== undefined && same(draft.find(entry)?.values, copy));
+  const isOn = useSignal(copy !== undefined && deepEqual(draft.find(entry)?.values, copy));
   useEffect(() => {
     if (isOn.value) draft.put(entry, copy);
   }, [JSON.stringify(copy)]);
@@ -157,7 +157,7 @@ function AsMailServer({ version, values }: { version: number; values: Values }) 
 }
 
 /** Offers a mailbox's new password to `[mail]`, if that has the same login. The page cannot compare the servers. */
-function SamePassword({ base, password }: { base: Values; password: Value | undefined }) {
+function CopyPasswordToggle({ base, password }: { base: Values; password: Value | undefined }) {
   const draft = useDraft();
   const mail = useResource(() => readEntry({ section: "mail", name: "" }), "mail").data.value;
   const isSameLogin = mail?.base?.["password"] && ["from", "username"].every((key) => mail.base?.[key] === base[key]);

@@ -18,7 +18,7 @@ import { checkChannel } from "./Connect.tsx";
 import { tChannel as t } from "./i18n.ts";
 
 /** An account can have thousands of templates. */
-const SHOWN = 30;
+const SHOWN_MAX = 30;
 
 interface TemplatesProps {
   stored: StoredEntry;
@@ -43,15 +43,15 @@ export function Templates(props: TemplatesProps) {
         return (
           <>
             <p>{t(templates.length > 0 ? "templates.help" : "templates.none")}</p>
-            {templates.length > SHOWN && (
+            {templates.length > SHOWN_MAX && (
               <div class="row wrap admin-search">
                 <SearchField label={t("templates.search")} onSearch={(text) => (query.value = text)} />
                 <span class="soft" role="status">
-                  {t("templates.shown", { shown: Math.min(SHOWN, found.length), count: templates.length })}
+                  {t("templates.shown", { shown: Math.min(SHOWN_MAX, found.length), count: templates.length })}
                 </span>
               </div>
             )}
-            {found.slice(0, SHOWN).map((template) => (
+            {found.slice(0, SHOWN_MAX).map((template) => (
               <Template key={template.key} {...props} template={template} />
             ))}
           </>

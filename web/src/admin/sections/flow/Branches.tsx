@@ -3,17 +3,17 @@
 import { useSignal } from "@preact/signals";
 import { Button, PlusIcon } from "../../../ui/index.tsx";
 import { RemoveButton } from "../../form/Collections.tsx";
-import { child, same, type Value } from "../../model/values.ts";
+import { child, deepEqual, type Value } from "../../model/values.ts";
 import { withAnswers, withJump } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { Row, type StepProps } from "./StepField.tsx";
 import { actionOf, answersOf, branchesEveryAnswer, exitOf, indexOf, nameOf, resultsOf, targetsOf } from "./steps.ts";
-import { exitText, kindText, resultText, summary } from "./words.ts";
+import { exitText, kindText, resultText, stepSummary } from "./words.ts";
 
 const ANSWERS_MAX = 20;
-const SUMMARY_CHARS = 40;
+const SUMMARY_CHARS_MAX = 40;
 
-const shortened = (text: string) => (text.length > SUMMARY_CHARS ? `${text.slice(0, SUMMARY_CHARS)}…` : text);
+const shortened = (text: string) => (text.length > SUMMARY_CHARS_MAX ? `${text.slice(0, SUMMARY_CHARS_MAX)}…` : text);
 
 /** Chooses the step that follows a result, or without one all other results. */
 function Jump({ flow, index, step, result, onChange }: StepProps & { result?: string }) {
@@ -21,7 +21,7 @@ function Jump({ flow, index, step, result, onChange }: StepProps & { result?: st
   const target = result === undefined ? step["next"] : child(step["on"], result);
   const targets = targetsOf(steps, index);
   const label = result === undefined ? exitText(step, exitOf(steps, index)) : resultText(step, result);
-  const usual = branchesEveryAnswer(step) ? "jump.askAgain" : index + 1 < steps.length ? "jump.below" : "end";
+  const defaultLabelKey = branchesEveryAnswer(step) ? "jump.askAgain" : index + 1 < steps.length ? "jump.below" : "end";
   return (
     <label class="flow-jump">
       <span dir="auto">{label}</span>
@@ -30,13 +30,13 @@ function Jump({ flow, index, step, result, onChange }: StepProps & { result?: st
         value={String(target ?? "")}
         onChange={({ currentTarget }) => onChange(withJump(step, result, currentTarget.value || undefined))}
       >
-        <option value="">{t(result === undefined ? usual : "jump.none")}</option>
+        <option value="">{t(result === undefined ? defaultLabelKey : "jump.none")}</option>
         {target !== undefined && !targets.includes(indexOf(steps, target)) && <option>{String(target)}</option>}
         {targets.map((to) => {
           const other = steps[to] ?? {};
           return (
             <option key={to} value={nameOf(other)}>
-              {[`${to + 1}. ${kindText(other)}`, shortened(summary(flow, other))].filter(Boolean).join(": ")}
+              {[`${to + 1}. ${kindText(other)}`, shortened(stepSummary(flow, other))].filter(Boolean).join(": ")}
             </option>
           );
         })}
@@ -87,7 +87,7 @@ export function Answers(props: StepProps) {
   const stored = answersOf(step).map((text) => ({ text, target: child(step["on"], text) }));
   // A row keeps its branch while it is empty or repeats another, which the step's values cannot express.
   const typed = useSignal<{ text: string; target?: Value }[]>(stored);
-  const rows = same(withAnswers(step, typed.value), step) ? typed.value : stored;
+  const rows = deepEqual(withAnswers(step, typed.value), step) ? typed.value : stored;
   const set = (next: typeof rows) => {
     typed.value = next;
     onChange(withAnswers(step, next));

@@ -5,7 +5,7 @@ import { tFlow as t } from "./i18n.ts";
 import { ACTION_ICONS } from "./icons.ts";
 import { BOX_WIDTH, type Box, layOut } from "./layout.ts";
 import { actionOf, type Exit, exitOf, isAfterChat, nameOf, type Step } from "./steps.ts";
-import { conditions, exitText, type Flow, kindText, summary } from "./words.ts";
+import { conditions, exitText, type Flow, kindText, stepSummary } from "./words.ts";
 
 import "./diagram.css";
 
@@ -70,7 +70,7 @@ function StepBox({
   onAdd,
 }: DiagramProps & Box & { step: Step; index: number }) {
   const StepIcon = hasError(index) ? WarningIcon : ACTION_ICONS[actionOf(step)];
-  const [number, text] = [index + 1, summary(flow, step)];
+  const [number, text] = [index + 1, stepSummary(flow, step)];
   const condition = "if" in step && t("if", { condition: conditions(flow).get(String(step["if"])) ?? String(step["if"]) });
   const target = (to: number) => (to < 0 ? "?" : to === flow.steps.length ? t("end") : to + 1);
   return (

@@ -14,7 +14,7 @@ import { tAdmin } from "../../i18n.ts";
 import { type Catalog, useCatalog } from "../../model/catalog.ts";
 import { useDraft } from "../../model/draft.ts";
 import type { StoredEntry } from "../../model/edits.ts";
-import { same, type Values, withKey } from "../../model/values.ts";
+import { deepEqual, type Values, withKey } from "../../model/values.ts";
 import { errorText } from "../../model/words.ts";
 import { Notice } from "../../parts/Notice.tsx";
 import { tFlow as t } from "./i18n.ts";
@@ -28,7 +28,7 @@ import "./flow.css";
 
 const UNDO_MAX = 50;
 /** Keystrokes with shorter pauses are undone together. */
-const TYPING_MS = 1000;
+const UNDO_GROUP_MS = 1000;
 
 interface FlowEditorProps extends Pick<FormState, "errors" | "warnings"> {
   stored: StoredEntry;
@@ -53,12 +53,12 @@ export default function FlowEditor({ stored, values, errors, warnings }: FlowEdi
   const { data, problem } = useConverted(stored.name, isText ? edited && values : toml ? { toml } : undefined);
   const [steps, text] = [edited ?? (data.value?.steps as Step[] | undefined), edited ? data.value?.toml : toml];
   // A change from elsewhere, such as discarding the draft, ends the history.
-  const past = same(history.value.at(-1)?.after, values) ? history.value : [];
+  const past = deepEqual(history.value.at(-1)?.after, values) ? history.value : [];
   const last = past.at(-1);
   const setSteps = (next: Step[], isStructural: boolean) => {
-    const after = withKey({ toml }, "steps", same(next, data.value?.steps as Step[] | undefined) ? undefined : next);
+    const after = withKey({ toml }, "steps", deepEqual(next, data.value?.steps as Step[] | undefined) ? undefined : next);
     const at = isStructural ? 0 : Date.now();
-    const isTyping = last && !isStructural && at - last.at < TYPING_MS;
+    const isTyping = last && !isStructural && at - last.at < UNDO_GROUP_MS;
     history.value = isTyping ? past.with(-1, { ...last, after, at }) : [...past, { before: values, after, at }].slice(-UNDO_MAX);
     draft.put(stored, after);
   };
@@ -117,7 +117,7 @@ function UsedBy({ name, catalog }: { name: string; catalog: Catalog }) {
   const label = using.length > 0 ? t("usedBy", { services: using.map(({ title }) => title).join(", ") }) : t("unused");
   return (
     <div class={using.length > 0 ? undefined : "flow-unused"}>
-      <Menu label={label} icon={using.length > 0 ? DownIcon : WarningIcon} worded form>
+      <Menu label={label} icon={using.length > 0 ? DownIcon : WarningIcon} showsLabel form>
         <div class="admin-rows flow-services">
           <p class="soft">{t("usedBy.help")}</p>
           {services.map((service) => {

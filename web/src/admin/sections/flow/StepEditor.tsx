@@ -8,12 +8,12 @@ import { FormContext, findingsAt } from "../../form/context.ts";
 import { Notice } from "../../parts/Notice.tsx";
 import { Tile } from "../../parts/Tile.tsx";
 import { Diagram } from "./Diagram.tsx";
-import { closedWhenSolved, forked, insert, named, skippable } from "./edit.ts";
+import { closeWhenSolved, forkCondition, insert, makeSkippable, withUniqueName } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { ACTION_ICONS } from "./icons.ts";
 import { StepForm } from "./StepForm.tsx";
-import { ACTIONS, actionOf, CLOSED, type Exit, indexOf, isAfterChat, nameOf, type Step, unreachable } from "./steps.ts";
-import { ending, newStep } from "./templates.ts";
+import { ACTIONS, actionOf, CLOSED_STEP, type Exit, indexOf, isAfterChat, nameOf, type Step, unreachableSteps } from "./steps.ts";
+import { endingStep, newStep } from "./templates.ts";
 import { type Flow, firstText } from "./words.ts";
 
 interface StepEditorProps {
@@ -27,9 +27,9 @@ interface StepEditorProps {
 export function StepEditor({ flow, selected, reached, onChange }: StepEditorProps) {
   const { steps } = flow;
   const { errors } = useContext(FormContext);
-  const adding = useSignal<Exit | typeof CLOSED | null>(null);
+  const adding = useSignal<Exit | typeof CLOSED_STEP | null>(null);
   const selections = useSignal(0);
-  const [index, place] = [Math.min(selected.value, steps.length - 1), adding.value];
+  const [index, insertAt] = [Math.min(selected.value, steps.length - 1), adding.value];
   useLayoutEffect(() => {
     if (selections.value === 0) return;
     document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" });
@@ -43,17 +43,17 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
     onChange(changed, next !== undefined);
     if (next !== undefined) select(next);
   };
-  const isAfter = place === CLOSED || (place !== null && isAfterChat(steps, place.from));
-  const add = (at: Exit | typeof CLOSED, values: Step) => {
-    const step = at === CLOSED ? { ...values, step: CLOSED } : named(steps, values);
-    const all = at === CLOSED ? [...steps, step] : insert(steps, at, step, ending(isAfter));
+  const isAfter = insertAt === CLOSED_STEP || (insertAt !== null && isAfterChat(steps, insertAt.from));
+  const add = (at: Exit | typeof CLOSED_STEP, values: Step) => {
+    const step = at === CLOSED_STEP ? { ...values, step: CLOSED_STEP } : withUniqueName(steps, values);
+    const all = at === CLOSED_STEP ? [...steps, step] : insert(steps, at, step, endingStep(isAfter));
     const added = indexOf(all, nameOf(step));
     adding.value = null;
-    const linked = actionOf(step) === "pass" ? forked(all, added, ending(isAfter)) : skippable(all, added);
-    change(closedWhenSolved(linked, added, ending(isAfter)), added);
+    const linked = actionOf(step) === "pass" ? forkCondition(all, added, endingStep(isAfter)) : makeSkippable(all, added);
+    change(closeWhenSolved(linked, added, endingStep(isAfter)), added);
   };
   const wakeSteps = flow.catalog("service").map(({ values }) => String(values["wake_step"] ?? ""));
-  const unused = unreachable(steps, wakeSteps);
+  const unused = unreachableSteps(steps, wakeSteps);
   return (
     <>
       <div class="flow-picture">
@@ -71,8 +71,8 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
           onSelect={select}
           onAdd={(exit) => (adding.value = exit)}
         />
-        {indexOf(steps, CLOSED) < 0 && (
-          <Button small bare icon={PlusIcon} onClick={() => (adding.value = CLOSED)}>
+        {indexOf(steps, CLOSED_STEP) < 0 && (
+          <Button small bare icon={PlusIcon} onClick={() => (adding.value = CLOSED_STEP)}>
             {t("add.afterChat")}
           </Button>
         )}
@@ -80,7 +80,7 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
       <section class="flow-form" aria-labelledby="flow-step-title">
         <StepForm key={`${selections.value} ${index}`} flow={flow} index={index} onChange={change} />
       </section>
-      {place && (
+      {insertAt && (
         <FormDialog title={t("add")} onClose={() => (adding.value = null)}>
           <div class="admin-choice-tiles">
             {ACTIONS.filter((action) => !isAfter || !["bot", "close"].includes(action)).map((action) => {
@@ -92,7 +92,7 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
                   icon={ACTION_ICONS[action]}
                   title={t(`action.${action}`)}
                   detail={detail}
-                  onSelect={step && (() => add(place, step))}
+                  onSelect={step && (() => add(insertAt, step))}
                 />
               );
             })}

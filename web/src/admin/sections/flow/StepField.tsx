@@ -15,7 +15,7 @@ import { isTable, type Value, withKey } from "../../model/values.ts";
 import { Prose } from "../../parts/Prose.tsx";
 import { tFlow as t } from "./i18n.ts";
 import { actionOf, type Step } from "./steps.ts";
-import { conditions, type Flow, firstText, placeholders, readable, replaced } from "./words.ts";
+import { conditions, type Flow, firstText, placeholders, replaceInTexts, withPlaceholderNames } from "./words.ts";
 
 export interface StepProps {
   flow: Flow;
@@ -28,7 +28,7 @@ export const stepSchema = () => entryOf(entrySchema("flow"));
 const labelOf = (name: string): string => firstText(`key.${name}`) ?? displayTitle(name);
 
 /** The server's errors and warnings that `select` picks, with labels in place of keys. */
-export function Findings({ select, instead }: { select: (all: Finding[]) => Finding[]; instead?: string }) {
+export function Findings({ select, overrideText }: { select: (all: Finding[]) => Finding[]; overrideText?: string }) {
   const { errors, warnings } = useContext(FormContext);
   const labeled = (message: string) =>
     message.startsWith("has no action")
@@ -37,7 +37,7 @@ export function Findings({ select, instead }: { select: (all: Finding[]) => Find
   return select([...errors, ...warnings]).map((finding) => (
     <p key={finding.message} class={errors.includes(finding) ? "error" : "warning"}>
       <WarningIcon size="small" />
-      {instead ?? <Prose text={labeled(finding.message)} lang={serverLanguage(finding.message)} />}
+      {overrideText ?? <Prose text={labeled(finding.message)} lang={serverLanguage(finding.message)} />}
     </p>
   ));
 }
@@ -59,7 +59,7 @@ export function Row({ index, step, name, isGroup, children }: RowProps) {
       <div>
         {children({ id, ...described, "aria-invalid": isInvalid || undefined })}
         <div id={`${id}-notes`} class="admin-notes">
-          <Findings select={own} instead={step[name] === "" ? t("required") : undefined} />
+          <Findings select={own} overrideText={step[name] === "" ? t("required") : undefined} />
           {help && <p>{help}</p>}
         </div>
       </div>
@@ -82,12 +82,12 @@ export function StepField(props: StepProps & { name: string }) {
   const short = (key: string) =>
     key.startsWith(namespace) && full(key.slice(namespace.length)) === key ? key.slice(namespace.length) : key;
   const full = (key: string) => (COMPLETE_KEY.test(key) && !(name === "save" && !key.includes(".")) ? key : namespace + key);
-  const value = stored === undefined ? undefined : readable(namespace ? withKeys(stored, short) : stored, flow.steps);
+  const value = stored === undefined ? undefined : withPlaceholderNames(namespace ? withKeys(stored, short) : stored, flow.steps);
   const set = (next: Value | undefined) => {
     const changed = withKey(
       step,
       name,
-      next === undefined ? undefined : replaced(namespace ? withKeys(next, full) : next, [...names]),
+      next === undefined ? undefined : replaceInTexts(namespace ? withKeys(next, full) : next, [...names]),
     );
     // An emptied field must not turn the step into another kind.
     const action = actionOf(step);

@@ -6,16 +6,16 @@ import type { Finding } from "../../model/api.ts";
 import { nameFrom } from "../../model/name.ts";
 import { Fold } from "../../parts/Fold.tsx";
 import { Answers, Branches } from "./Branches.tsx";
-import { remove, rename, skippable } from "./edit.ts";
+import { makeSkippable, remove, rename } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { Condition, Findings, StepField, stepSchema } from "./StepField.tsx";
-import { actionOf, answersOf, CLOSED, indexOf, nameOf, resultsOf, type Step } from "./steps.ts";
+import { actionOf, answersOf, CLOSED_STEP, indexOf, nameOf, resultsOf, type Step } from "./steps.ts";
 import { type Flow, kindText } from "./words.ts";
 
 /** Shown at once, like the key of the step's action. */
-const COMMON = ["choices", "expect", "save", "announce", "add_tags", "send", "keep", "subject"];
+const COMMON_KEYS = ["choices", "expect", "save", "announce", "add_tags", "send", "keep", "subject"];
 /** These keys have dedicated controls. */
-const STRUCTURAL = ["step", "if", "on", "next"];
+const STRUCTURAL_KEYS = ["step", "if", "on", "next"];
 
 interface StepFormProps {
   flow: Flow;
@@ -29,7 +29,7 @@ function keysOfStep(step: Step): string[] {
   const isUseless = (key: string) =>
     (key === "within" && resultsOf(step).length === 0) || (key === "expect" && answersOf(step).length > 0);
   const all = [own, stepSchema()].flatMap((schema) => schema?.["x-order"] ?? []);
-  return all.filter((key) => !STRUCTURAL.includes(key) && (key in step || !isUseless(key)));
+  return all.filter((key) => !STRUCTURAL_KEYS.includes(key) && (key in step || !isUseless(key)));
 }
 
 export function StepForm({ flow, index, onChange }: StepFormProps) {
@@ -38,7 +38,7 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
   const initial = useSignal(step).value;
   const [action, keys] = [actionOf(step), keysOfStep(step)];
   const props = { flow, index, step, onChange: (changed: Step) => onChange(steps.with(index, changed)) };
-  const shown = keys.filter((key) => key === action || COMMON.includes(key) || key in initial);
+  const shown = keys.filter((key) => key === action || COMMON_KEYS.includes(key) || key in initial);
   const field = (name: string) =>
     name === "choices" ? <Answers key={name} {...props} /> : <StepField key={name} {...props} name={name} />;
   const hasNoField = ({ key = "" }: Finding) => {
@@ -46,7 +46,7 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
     return number === String(index + 1) && ![...keys, "if", "next"].includes(name);
   };
   const move = (to: number) => ({
-    disabled: !steps[to] || [step, steps[to]].some((one) => nameOf(one) === CLOSED),
+    disabled: !steps[to] || [step, steps[to]].some((one) => nameOf(one) === CLOSED_STEP),
     onClick: () => onChange(steps.toSpliced(index, 1).toSpliced(to, 0, step), to),
   });
   return (
@@ -66,12 +66,12 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
         {shown.map(field)}
         <Condition
           {...props}
-          onChange={"if" in step ? props.onChange : (changed) => onChange(skippable(steps.with(index, changed), index))}
+          onChange={"if" in step ? props.onChange : (changed) => onChange(makeSkippable(steps.with(index, changed), index))}
         />
         {action !== "close" && <Branches {...props} />}
         <Fold title={t("more")} reveal={false}>
           {keys.filter((key) => !shown.includes(key)).map(field)}
-          {nameOf(step) !== CLOSED && <StepName flow={flow} index={index} onChange={onChange} />}
+          {nameOf(step) !== CLOSED_STEP && <StepName flow={flow} index={index} onChange={onChange} />}
         </Fold>
       </div>
     </>
@@ -80,7 +80,7 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
 
 function StepName({ flow: { steps }, index, onChange }: StepFormProps) {
   const typed = useSignal(nameOf(steps[index]));
-  const isFree = (name: string) => name !== "" && name !== CLOSED && [-1, index].includes(indexOf(steps, name));
+  const isFree = (name: string) => name !== "" && name !== CLOSED_STEP && [-1, index].includes(indexOf(steps, name));
   const set = (text: string) => {
     typed.value = text;
     if (isFree(nameFrom("flow", text))) onChange(rename(steps, index, nameFrom("flow", text)));

@@ -13,7 +13,7 @@ import { toEdit } from "../../model/edits.ts";
 import { errorText, valueText } from "../../model/words.ts";
 import { Notice } from "../../parts/Notice.tsx";
 import { tFlow as t } from "./i18n.ts";
-import { Circumstances, type Script, TrialActions } from "./TrialForms.tsx";
+import { type Script, TrialActions, TrialSetup } from "./TrialForms.tsx";
 
 import "./trial.css";
 
@@ -51,7 +51,7 @@ export function Trial(props: TrialProps) {
         )}
       </div>
       <div hidden={script.value !== null}>
-        <Circumstances catalog={props.catalog} onStart={start} />
+        <TrialSetup catalog={props.catalog} onStart={start} />
       </div>
       {script.value && <Chat key={runs.value} {...props} script={script.value} />}
     </section>
@@ -63,17 +63,17 @@ function Chat({ name, catalog, reached, script }: TrialProps & { script: Script 
   const actions = useSignal<FlowTrialAction[]>([]);
   const log = useRef<HTMLDivElement>(null);
   const last = useRef<(FlowTrial & { sent: FlowTrialAction[] }) | null>(null);
-  const hasErrors = () => Boolean(draft.check.value?.outcome?.errors.length);
-  const play = async () => {
+  const hasErrors = () => Boolean(draft.lastCheck.value?.outcome?.errors.length);
+  const runTrial = async () => {
     const [edits, sent] = [draft.entries.peek().map(toEdit), actions.peek()];
     if (hasErrors() || (edits.length > 0 && !draft.isChecked.peek())) return last.current;
     const body = { edits, script: { ...script, actions: sent } };
     return { ...(await callStaff("POST /v1/admin/flows/{name}/trial", { path: { name }, body, timeoutMs: TIMEOUT_MS })), sent };
   };
   const { data, problem } = useResource(
-    play,
+    runTrial,
     name,
-    JSON.stringify([activeVersion.value, draft.isChecked.value && draft.check.value?.input, actions.value]),
+    JSON.stringify([activeVersion.value, draft.isChecked.value && draft.lastCheck.value?.input, actions.value]),
   );
   const trial = data.value;
   last.current = trial;
@@ -113,7 +113,7 @@ function Chat({ name, catalog, reached, script }: TrialProps & { script: Script 
   );
 }
 
-function duration(ms: number): string {
+function durationText(ms: number): string {
   const [factor, unit] =
     ms >= 172_800_000 ? [86_400_000, "d"] : ms >= 7_200_000 ? [3_600_000, "h"] : ms >= 120_000 ? [60_000, "m"] : [1000, "s"];
   return valueText({ "x-kind": "duration" }, `${Math.ceil(ms / factor)}${unit}`);
@@ -123,7 +123,7 @@ function Line({ entry: { kind, name, text }, catalog, pause }: { entry: FlowTria
   if (kind === "step") return null;
   return (
     <>
-      {pause > 0 && <p class="flow-event">{t("trial.later", { time: duration(pause) })}</p>}
+      {pause > 0 && <p class="flow-event">{t("trial.later", { time: durationText(pause) })}</p>}
       {kind === "customer" || kind === "message" || kind === "note" ? (
         <p class={`flow-bubble flow-${kind}`} dir="auto">
           {kind === "note" ? <b>{t("trial.note")} </b> : <span class="unseen">{name}: </span>}

@@ -10,7 +10,7 @@ import { resultText, shortKey } from "./words.ts";
 export type Script = Omit<FlowTrialScript, "actions">;
 
 /** Passes a form's non-empty fields to `use`. */
-const submitting = (use: (fields: Record<string, string>, form: HTMLFormElement) => void) => (submit: SubmitEvent) => {
+const submitHandler = (use: (fields: Record<string, string>, form: HTMLFormElement) => void) => (submit: SubmitEvent) => {
   submit.preventDefault();
   const form = submit.currentTarget as HTMLFormElement;
   const fields = [...new FormData(form)].map(([name, value]) => [name, String(value).trim()]);
@@ -18,20 +18,20 @@ const submitting = (use: (fields: Record<string, string>, form: HTMLFormElement)
 };
 
 /** A weekday's noon, when most services are open. */
-function usualTime(): string {
+function defaultTime(): string {
   const day = new Date();
   while (day.getUTCDay() % 6 === 0) day.setUTCDate(day.getUTCDate() + 1);
   return `${day.toISOString().slice(0, 10)}T12:00`;
 }
 
-export function Circumstances({ catalog, onStart }: { catalog: Catalog; onStart: (script: Script) => void }) {
+export function TrialSetup({ catalog, onStart }: { catalog: Catalog; onStart: (script: Script) => void }) {
   const services = catalog("service").map(({ name, title }) => ({ value: name, label: title }));
   const languages = [...new Set([language.value.slice(0, 2), ...CUSTOMER_LANGUAGES])];
   if (services.length === 0) return <p class="soft">{t("needs.service")}</p>;
   const start = ({ service, unstaffed, signedIn, ...begin }: Record<string, string>) =>
     onStart({ service, unstaffed: Boolean(unstaffed), begin: signedIn ? { ...begin, identity: "trial" } : begin });
   return (
-    <form class="admin-rows" onSubmit={submitting(start)}>
+    <form class="admin-rows" onSubmit={submitHandler(start)}>
       <p class="soft">{t("trial.help")}</p>
       <Button type="submit">{t("trial.start")}</Button>
       <details>
@@ -40,7 +40,7 @@ export function Circumstances({ catalog, onStart }: { catalog: Catalog; onStart:
           {services.length > 1 && (
             <Field name="service" label={t("trial.service")} choices={services} emptyLabel={t("trial.anyService")} />
           )}
-          <Field name="at" type="datetime-local" label={t("trial.at")} defaultValue={usualTime()} />
+          <Field name="at" type="datetime-local" label={t("trial.at")} defaultValue={defaultTime()} />
           <Field name="customer" label={t("var.nick")} defaultValue="Maria" />
           <Field name="contact.email" label={t("var.contact.email")} />
           <Field
@@ -70,7 +70,7 @@ export function TrialActions({
   const canSay = possible.includes("say");
   const question = entries.findLast(({ kind, choices }) => choices.length > 0 || kind !== "message");
   const send = (action: (fields: Record<string, string>) => FlowTrialAction | undefined) =>
-    submitting((fields, form) => {
+    submitHandler((fields, form) => {
       const made = action(fields);
       if (made) onAct(made);
       form.reset();

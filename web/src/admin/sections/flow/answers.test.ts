@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { botStep, withBot, withoutBots } from "./answers.ts";
+import { botStepIndex, withBot, withoutBots } from "./answers.ts";
 import { exitOf, nameOf, type Step } from "./steps.ts";
 
 const HELLO = { step: "hello", say: "Hi" };
@@ -14,7 +14,7 @@ test.each<[Step[], string]>([
   [[{ step: "bot", bot: "other" }, QUEUE], "bot"],
 ])("the bot closes a solved chat, hands over to the rest of the flow, and leaves no trace: %j", (steps, next) => {
   const added = withBot(steps, "answers", "support", BYE);
-  const after = (result: string) => added[exitOf(added, botStep(added, ["answers"]), result).to];
+  const after = (result: string) => added[exitOf(added, botStepIndex(added, ["answers"]), result).to];
   expect([after("solved")?.["close"], nameOf(after("agent")), nameOf(after("failed"))]).toEqual(["Bye", next, next]);
   expect(withoutBots(added, ["answers"])).toEqual(steps);
 });

@@ -1,27 +1,27 @@
 /** Adds the answer bot to a flow, and removes it. Pure. */
 
 import { child, withKey } from "../../model/values.ts";
-import { closedWhenSolved, named, remove } from "./edit.ts";
-import { actionOf, CLOSED, exitsOf, indexOf, nameOf, type Step } from "./steps.ts";
+import { closeWhenSolved, remove, withUniqueName } from "./edit.ts";
+import { actionOf, CLOSED_STEP, exitsOf, indexOf, nameOf, type Step } from "./steps.ts";
 
 /** The position of the first step of one of these bots, or -1. */
-export const botStep = (steps: Step[], bots: string[]): number =>
+export const botStepIndex = (steps: Step[], bots: string[]): number =>
   steps.findIndex((step) => actionOf(step) === "bot" && bots.includes(String(step["bot"])));
 
 const isOpening = (step: Step): boolean =>
-  !["queue", "bot", "close"].includes(actionOf(step)) && !("on" in step || "next" in step) && nameOf(step) !== CLOSED;
+  !["queue", "bot", "close"].includes(actionOf(step)) && !("on" in step || "next" in step) && nameOf(step) !== CLOSED_STEP;
 
 /** The bot precedes the first branch or queue, so that every customer reaches it. If nothing follows, `queue` does. */
 export function withBot(steps: Step[], bot: string, queue: string, ending: Step): Step[] {
   const found = steps.findIndex((step) => !isOpening(step));
   const index = found < 0 ? steps.length : found;
-  const handover = found < 0 || nameOf(steps[index]) === CLOSED ? [named(steps, { queue })] : [];
-  return closedWhenSolved(steps.toSpliced(index, 0, named(steps, { bot }), ...handover), index, ending);
+  const handover = found < 0 || nameOf(steps[index]) === CLOSED_STEP ? [withUniqueName(steps, { queue })] : [];
+  return closeWhenSolved(steps.toSpliced(index, 0, withUniqueName(steps, { bot }), ...handover), index, ending);
 }
 
 /** Customers then continue where the bot handed them over. An ending that only the bot used is removed too. */
 export function withoutBots(steps: Step[], bots: string[]): Step[] {
-  const index = botStep(steps, bots);
+  const index = botStepIndex(steps, bots);
   const step = steps[index];
   if (!step) return steps;
   const next = child(step["on"], "agent") ?? step["next"];

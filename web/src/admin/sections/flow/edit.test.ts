@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { closedWhenSolved, insert, remove, rename, skippable, withAnswers } from "./edit.ts";
-import { exitOf, exitsOf, nameOf, type Step, unreachable } from "./steps.ts";
+import { closeWhenSolved, insert, makeSkippable, remove, rename, withAnswers } from "./edit.ts";
+import { exitOf, exitsOf, nameOf, type Step, unreachableSteps } from "./steps.ts";
 
 const QUESTION = { step: "topic", ask: "Why?", choices: ["A", "B"] };
 const QUEUE = { step: "agents", queue: "support" };
@@ -35,7 +35,7 @@ test("a step on one side of a condition is bypassed by the other", () => {
 });
 
 test("a skipped step at the end of a branch does not lead into the next branch", () => {
-  const steps = skippable(
+  const steps = makeSkippable(
     [{ ...QUESTION, on: { A: "a", B: "b" } }, { step: "a", say: "Hi", if: "x", next: "agents" }, { step: "b", say: "Hi" }, QUEUE],
     1,
   );
@@ -57,9 +57,9 @@ test("the steps after the chat stay there when the first of them is removed", ()
 
 test("a new bot ends a solved chat, and leaves the other paths as they were", () => {
   const bot = { step: "bot", bot: "help" };
-  const first = closedWhenSolved([bot, QUESTION, QUEUE], 0, { close: "Bye" });
+  const first = closeWhenSolved([bot, QUESTION, QUEUE], 0, { close: "Bye" });
   expect([path(first, "solved"), path(first, "next")]).toEqual(["bot close", "bot topic agents"]);
-  const branch = closedWhenSolved([{ ...bot, next: "agents" }, { step: "b", say: "Hi" }, QUEUE], 0, { close: "Bye" });
+  const branch = closeWhenSolved([{ ...bot, next: "agents" }, { step: "b", say: "Hi" }, QUEUE], 0, { close: "Bye" });
   expect([path(branch, "solved"), path(branch, "next"), path(branch, "next", 1)]).toEqual([
     "bot close",
     "bot agents",
@@ -74,13 +74,13 @@ const TEAMS: Step[] = [
 ];
 
 test("a step is unreachable unless a path, a transfer, a wake or the close leads to it", () => {
-  expect(unreachable(TEAMS)).toEqual([1]);
-  expect(unreachable(TEAMS, ["germany"])).toEqual([]);
-  expect(unreachable(TEAMS.with(1, { ...TEAMS[1], title: "Germany" }))).toEqual([]);
-  expect(unreachable([...TEAMS, { step: "late", say: "Hi" }, { step: "closed", say: "Bye" }])).toEqual([1, 3]);
+  expect(unreachableSteps(TEAMS)).toEqual([1]);
+  expect(unreachableSteps(TEAMS, ["germany"])).toEqual([]);
+  expect(unreachableSteps(TEAMS.with(1, { ...TEAMS[1], title: "Germany" }))).toEqual([]);
+  expect(unreachableSteps([...TEAMS, { step: "late", say: "Hi" }, { step: "closed", say: "Bye" }])).toEqual([1, 3]);
 });
 
 test("a new condition leads to the step below if nothing else does", () => {
-  const steps = skippable(TEAMS.with(0, { ...TEAMS[0], if: "speaks('fr')" }), 0);
+  const steps = makeSkippable(TEAMS.with(0, { ...TEAMS[0], if: "speaks('fr')" }), 0);
   expect([path(steps, "next"), path(steps, "skipped")]).toEqual(["france sorry", "france germany sorry"]);
 });

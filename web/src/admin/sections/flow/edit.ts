@@ -8,18 +8,17 @@ import {
   actionOf,
   answersOf,
   branchesEveryAnswer,
-  CLOSED,
+  CLOSED_STEP,
   continuesBelow,
   type Exit,
   exitOf,
   indexOf,
   nameOf,
   type Step,
-  unreachable,
+  unreachableSteps,
 } from "./steps.ts";
 
-/** Gives a new step a name that the flow does not have yet. */
-export function named(steps: Step[], step: Step): Step {
+export function withUniqueName(steps: Step[], step: Step): Step {
   let name: string = actionOf(step);
   for (let number = 2; indexOf(steps, name) >= 0; number += 1) name = `${actionOf(step)}-${number}`;
   return { step: name, ...step };
@@ -36,7 +35,7 @@ export function withJump(step: Step, result: string | undefined, target: Value |
 function detach(steps: Step[], position: number): Step[] {
   const [above = {}, next] = [steps[position - 1], nameOf(steps[position])];
   // A false condition always leads to the step below.
-  if ("if" in above) return steps.toSpliced(position, 0, named(steps, { next }));
+  if ("if" in above) return steps.toSpliced(position, 0, withUniqueName(steps, { next }));
   return continuesBelow(above) ? steps.with(position - 1, { ...above, next }) : steps;
 }
 
@@ -57,7 +56,7 @@ export function insert(steps: Step[], { kind, result, from, to }: Exit, step: St
   if (kind === "result" && branchesEveryAnswer(jumping) && !branchesEveryAnswer(source))
     jumping = withKey(jumping, "next", undefined);
   const position = Math.max(to, from + 1);
-  const all = [...steps.with(from, jumping), ...(position < steps.length ? [] : [named([...steps, step], ending)])];
+  const all = [...steps.with(from, jumping), ...(position < steps.length ? [] : [withUniqueName([...steps, step], ending)])];
   const detached = detach([...all, step], position).slice(0, -1);
   return detached.toSpliced(position + detached.length - all.length, 0, leadingTo(to > from ? undefined : steps[to]?.["step"]));
 }
@@ -80,7 +79,7 @@ export function rename(steps: Step[], index: number, name: string): Step[] {
 export function remove(steps: Step[], index: number): Step[] {
   const [above, step = {}, below] = [steps[index - 1], steps[index], steps[index + 1]];
   const rest = steps.toSpliced(index, 1);
-  if (nameOf(step) === CLOSED && below) return rename(rest, index, CLOSED);
+  if (nameOf(step) === CLOSED_STEP && below) return rename(rest, index, CLOSED_STEP);
   const next = step["next"] === step["step"] || "if" in step ? undefined : step["next"];
   if (above && next !== undefined && continuesBelow(above)) rest[index - 1] = { ...above, next };
   return redirect(rest, nameOf(step), actionOf(step) === "close" ? undefined : (next ?? below?.["step"]));
@@ -99,24 +98,24 @@ export function withAnswers(step: Step, answers: { text: string; target?: Value 
  * Keeps a step's path when its new condition skips it: its jump becomes a step of its own. If nothing else
  * leads to the step below, that one is the alternative instead.
  */
-export function skippable(steps: Step[], index: number): Step[] {
+export function makeSkippable(steps: Step[], index: number): Step[] {
   const { next, ...step } = steps[index] ?? {};
   if (next === undefined || !("if" in step) || actionOf(step) === "pass") return steps;
-  const split = steps.toSpliced(index, 1, step, named(steps, { next }));
-  return unreachable(split).includes(index + 2) ? steps : split;
+  const split = steps.toSpliced(index, 1, step, withUniqueName(steps, { next }));
+  return unreachableSteps(split).includes(index + 2) ? steps : split;
 }
 
 /** Lets both sides of a newly inserted condition lead to where its path led before. */
-export function forked(steps: Step[], index: number, ending: Step): Step[] {
+export function forkCondition(steps: Step[], index: number, ending: Step): Step[] {
   const next = steps[index]?.["next"];
-  if (next !== undefined) return steps.toSpliced(index + 1, 0, named(steps, { next }));
-  const all = steps[index + 1] ? steps : [...steps, named(steps, ending)];
+  if (next !== undefined) return steps.toSpliced(index + 1, 0, withUniqueName(steps, { next }));
+  const all = steps[index + 1] ? steps : [...steps, withUniqueName(steps, ending)];
   return all.with(index, { ...steps[index], next: nameOf(all[index + 1]) });
 }
 
 /** Ends the chat when a newly inserted bot has solved it, so that the customer is not queued afterward. */
-export function closedWhenSolved(steps: Step[], index: number, ending: Step): Step[] {
+export function closeWhenSolved(steps: Step[], index: number, ending: Step): Step[] {
   if (actionOf(steps[index] ?? {}) !== "bot") return steps;
   const exit = exitOf(steps, index, "solved");
-  return steps[exit.to] ? insert(steps, exit, named(steps, ending), ending) : steps;
+  return steps[exit.to] ? insert(steps, exit, withUniqueName(steps, ending), ending) : steps;
 }

@@ -36,8 +36,8 @@ function assignLanes(spans: [number, number][]): number[] {
   const lanes: number[] = [];
   const ordered = spans.map(([from, to], index) => ({ index, low: Math.min(from, to), high: Math.max(from, to) }));
   for (const { index, low, high } of ordered.sort((a, b) => a.high - a.low - (b.high - b.low))) {
-    const free = taken.findIndex((lane) => lane.every(([start, end]) => end < low || start > high));
-    const lane = free < 0 ? taken.length : free;
+    const freeLane = taken.findIndex((lane) => lane.every(([start, end]) => end < low || start > high));
+    const lane = freeLane < 0 ? taken.length : freeLane;
     taken[lane] = [...(taken[lane] ?? []), [low, high]];
     lanes[index] = lane;
   }
@@ -51,11 +51,11 @@ export function layOut(steps: Step[]): Layout {
     const own = step ? exitsOf(steps, index) : [];
     // What follows a queue runs only if no agent takes the chat, which an arrow alone would not say.
     const isPlain = step && !("next" in step) && actionOf(step) !== "queue";
-    const plain = own.find(({ kind }) => kind === "next" && isPlain);
-    const exits = own.filter((exit) => exit !== plain);
+    const downExit = own.find(({ kind }) => kind === "next" && isPlain);
+    const exits = own.filter((exit) => exit !== downExit);
     const lines = step ? 1 + Number("if" in step) + Number(actionOf(step) !== "pass") : 1;
-    const box = { step, top, height: 2 * PADDING + LINE_HEIGHT * lines + EXIT_HEIGHT * exits.length, exits, down: plain };
-    const gap = plain ? WIDE_GAP : GAP;
+    const box = { step, top, height: 2 * PADDING + LINE_HEIGHT * lines + EXIT_HEIGHT * exits.length, exits, down: downExit };
+    const gap = downExit ? WIDE_GAP : GAP;
     if (own.some(({ to }) => to === index + 1)) down.push(`M${BOX_WIDTH / 2} ${top + box.height}v${gap - 1}`);
     top += box.height + gap;
     return box;

@@ -5,7 +5,7 @@ import { asList, asTable, child, type Values } from "../../model/values.ts";
 export type Step = Values;
 
 /** The first step after the chat. */
-export const CLOSED = "closed";
+export const CLOSED_STEP = "closed";
 /** `pass` has no action, and only jumps. */
 export const ACTIONS = ["say", "ask", "queue", "pass", "close", "bot", "set", "wait", "call", "mail"] as const;
 export type Action = (typeof ACTIONS)[number];
@@ -27,7 +27,7 @@ export const answersOf = (step: Step): string[] => asList(step["choices"]).map(S
 export const actionOf = (step: Step): Action =>
   ACTIONS.find((action) => (SELECTORS[action] ?? [action]).some((key) => key in step)) ?? "pass";
 
-export const isAfterChat = (steps: Step[], index: number): boolean => indexOf(steps.slice(0, index + 1), CLOSED) >= 0;
+export const isAfterChat = (steps: Step[], index: number): boolean => indexOf(steps.slice(0, index + 1), CLOSED_STEP) >= 0;
 
 /** The results that can have a branch, apart from the answers. */
 export function resultsOf(step: Step): string[] {
@@ -67,7 +67,7 @@ export function exitsOf(steps: Step[], from: number): Exit[] {
   const step = steps[from] ?? {};
   const skipped: Exit[] = "if" in step && !continuesBelow(step) ? [{ kind: "skipped", from, to: from + 1 }] : [];
   if (actionOf(step) === "close") {
-    const closed = indexOf(steps, CLOSED);
+    const closed = indexOf(steps, CLOSED_STEP);
     return [{ kind: "closed", from, to: closed < 0 ? steps.length : closed }, ...skipped];
   }
   const results = new Set([...answersOf(step), ...Object.keys(asTable(step["on"]))]);
@@ -76,8 +76,9 @@ export function exitsOf(steps: Step[], from: number): Exit[] {
 }
 
 /** The steps to which no path leads. Transfers, the close of the chat and `entries` also start a path. */
-export function unreachable(steps: Step[], entries: string[] = []): number[] {
-  const isEntry = (step: Step, index: number) => index === 0 || "title" in step || [CLOSED, ...entries].includes(nameOf(step));
+export function unreachableSteps(steps: Step[], entries: string[] = []): number[] {
+  const isEntry = (step: Step, index: number) =>
+    index === 0 || "title" in step || [CLOSED_STEP, ...entries].includes(nameOf(step));
   const reached = new Set(steps.flatMap((step, index) => (isEntry(step, index) ? [index] : [])));
   for (const from of reached) {
     const step = steps[from];
@@ -90,6 +91,6 @@ export function unreachable(steps: Step[], entries: string[] = []): number[] {
 
 /** The steps that a step may jump to. After the chat, a flow can only jump forward. */
 export function targetsOf(steps: Step[], from: number): number[] {
-  const closed = indexOf(steps, CLOSED);
+  const closed = indexOf(steps, CLOSED_STEP);
   return [...steps.keys()].filter((to) => closed < 0 || (from >= closed ? to > from : to <= closed));
 }

@@ -2,7 +2,7 @@
 
 import type { Catalog } from "../../model/catalog.ts";
 import { tFlow as t } from "./i18n.ts";
-import { type Action, CLOSED, type Step } from "./steps.ts";
+import { type Action, CLOSED_STEP, type Step } from "./steps.ts";
 import { conditions, type Flow } from "./words.ts";
 
 /** The sections that steps refer to. */
@@ -10,7 +10,8 @@ export const SECTIONS = ["queue", "hours", "bot", "webhook", "mail", "service"];
 export const TEMPLATES = ["simple", "topics", "hours", "email", "bot", "survey"] as const;
 export type Template = (typeof TEMPLATES)[number];
 
-export const ending = (isAfterChat: boolean): Step => (isAfterChat ? { say: t("sample.thanks") } : { close: t("sample.bye") });
+export const endingStep = (isAfterChat: boolean): Step =>
+  isAfterChat ? { say: t("sample.thanks") } : { close: t("sample.bye") };
 
 export function newStep(action: Action, flow: Flow): Step | undefined {
   const referring = (section: string) => flow.catalog(section).map(({ name }) => ({ [action]: name }))[0];
@@ -19,7 +20,7 @@ export function newStep(action: Action, flow: Flow): Step | undefined {
     ask: { ask: t("sample.topic"), choices: [t("sample.order"), t("sample.invoice")] },
     queue: referring("queue"),
     pass: { if: [...conditions(flow).keys()][0] ?? "" },
-    close: ending(false),
+    close: endingStep(false),
     bot: referring("bot"),
     set: { set: {} },
     wait: { wait: "5s" },
@@ -32,7 +33,7 @@ export function newStep(action: Action, flow: Flow): Step | undefined {
 const TOPICS_MAX = 5;
 
 /** A question with an answer for the service's queue and for each other queue of its unit. */
-function menu(queue: string, catalog: Catalog): Step[] {
+function topicMenuSteps(queue: string, catalog: Catalog): Step[] {
   const own = catalog("queue").find(({ name }) => name === queue);
   const inUnit = own ? [own, ...catalog("queue").filter(({ values }) => values["unit"] === own.values["unit"])] : [];
   const distinct = inUnit.filter(({ title }, index) => inUnit.findIndex((one) => one.title === title) === index);
@@ -70,7 +71,7 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
     case "simple":
       return [hello, agents, sorry];
     case "topics":
-      return [...menu(String(queue), catalog), sorry];
+      return [...topicMenuSteps(String(queue), catalog), sorry];
     case "hours":
       return hours ? [{ step: "night", if: `not open('${hours}')`, close: t("sample.closed") }, hello, agents, sorry] : undefined;
     case "email":
@@ -80,11 +81,19 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
         sorry,
       ];
     case "bot":
-      return bot ? [{ step: "bot", bot, on: { solved: "bye" } }, agents, sorry, { step: "bye", ...ending(false) }] : undefined;
+      return bot
+        ? [{ step: "bot", bot, on: { solved: "bye" } }, agents, sorry, { step: "bye", ...endingStep(false) }]
+        : undefined;
     case "survey":
       return [
         agents,
-        { step: CLOSED, if: "last_agent", ask: t("sample.stars"), choices: ["1", "2", "3", "4", "5"], save: "customer.stars" },
+        {
+          step: CLOSED_STEP,
+          if: "last_agent",
+          ask: t("sample.stars"),
+          choices: ["1", "2", "3", "4", "5"],
+          save: "customer.stars",
+        },
         {
           step: "solved",
           if: "customer.stars",

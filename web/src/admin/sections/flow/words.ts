@@ -43,13 +43,13 @@ export function placeholders(steps: Step[]): Map<string, string> {
 }
 
 /** Replaces parts of a text, or of each text in a table. */
-export function replaced(value: Value, pairs: [string, string][]): Value {
-  if (isTable(value)) return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, replaced(text, pairs)]));
+export function replaceInTexts(value: Value, pairs: [string, string][]): Value {
+  if (isTable(value)) return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, replaceInTexts(text, pairs)]));
   return typeof value === "string" ? pairs.reduce((text, [from, to]) => text.split(from).join(to), value) : value;
 }
 
-export const readable = (value: Value, steps: Step[]): Value =>
-  replaced(
+export const withPlaceholderNames = (value: Value, steps: Step[]): Value =>
+  replaceInTexts(
     value,
     [...placeholders(steps)].map(([name, template]) => [template, name]),
   );
@@ -78,14 +78,14 @@ export const kindText = (step: Step): string =>
   t(actionOf(step) === "pass" && !("if" in step) ? "jump" : `action.${actionOf(step)}`);
 
 /** What a step says, or where it sends the customer. */
-export function summary({ steps, catalog }: Flow, step: Step): string {
+export function stepSummary({ steps, catalog }: Flow, step: Step): string {
   const action = actionOf(step);
   const value = step[action] ?? step["url"] ?? "";
   if (["queue", "bot", "call"].includes(action)) return titleIn(catalog, action === "call" ? "webhook" : action, String(value));
   if (action === "wait") return value === "wrap-up" ? choiceLabel(value) : valueText({ "x-kind": "duration" }, value);
   if (action === "set") return [...Object.keys(asTable(value)).map(shortKey), ...asList(step["add_tags"])].join(", ");
   const text = isTable(value) ? (value[language.value.slice(0, 2)] ?? Object.values(value)[0] ?? "") : value;
-  return String(readable(text, steps));
+  return String(withPlaceholderNames(text, steps));
 }
 
 export const resultText = (step: Step, result: string): string =>

@@ -13,7 +13,7 @@ const STARTS_BLOCK = /^(\s{4}|\s*(\t|~~~|#+(\s|$)|([-+]|\d+[.)])(\s|$)))/;
 const FENCED = /^```\w*\n(.*?)\n?```$/ms;
 
 /** The content security policy keeps the browser from parsing a pasted `style`. */
-const styled = (style: RegExp, isWanted: boolean) => (element: HTMLElement) =>
+const matchesStyle = (style: RegExp, isWanted: boolean) => (element: HTMLElement) =>
   style.test(element.getAttribute("style") ?? "") === isWanted && null;
 
 export const schema = new Schema({
@@ -55,12 +55,15 @@ export const schema = new Schema({
     },
     strong: {
       parseDOM: [
-        { tag: "strong, b", getAttrs: styled(/font-weight: ?normal/, false) },
-        { tag: "span", consuming: false, getAttrs: styled(/font-weight: ?(bold|[6-9]00)/, true) },
+        { tag: "strong, b", getAttrs: matchesStyle(/font-weight: ?normal/, false) },
+        { tag: "span", consuming: false, getAttrs: matchesStyle(/font-weight: ?(bold|[6-9]00)/, true) },
       ],
       toDOM: () => ["strong"],
     },
-    em: { parseDOM: [{ tag: "em, i" }, { tag: "span", getAttrs: styled(/font-style: ?italic/, true) }], toDOM: () => ["em"] },
+    em: {
+      parseDOM: [{ tag: "em, i" }, { tag: "span", getAttrs: matchesStyle(/font-style: ?italic/, true) }],
+      toDOM: () => ["em"],
+    },
     code: { parseDOM: [{ tag: "code" }], toDOM: () => ["code"] },
   },
 });
@@ -69,7 +72,7 @@ export const schema = new Schema({
 export type Files = readonly { id: string; name: string }[];
 
 /** An address has no escapes, and an underscore after a letter opens nothing. */
-function escaped(text: string, mayFormLink: boolean): string {
+function escapeText(text: string, mayFormLink: boolean): string {
   const escapeAll = (plain: string) =>
     plain
       .replace(/\\(?![\p{L}\p{N}\s])/gu, `$&${JOINER}`)
@@ -84,12 +87,12 @@ function escaped(text: string, mayFormLink: boolean): string {
 const percentEncoded = (sign: string): string => (/[()*]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURI(sign));
 
 /** A run of text with its marks. `before` and `after` are the rest of its line. */
-function marked(run: Node, before: string, after: string): string {
+function runToMarkdown(run: Node, before: string, after: string): string {
   const [, lead = "", text = "", trail = ""] = /^(\s*)(.*?)(\s*)$/s.exec(run.text ?? "") ?? [];
   const mark = (name: string) => run.marks.find(({ type }) => type.name === name);
   const href = mark("link")?.attrs["href"].replace(/[\s()<>*`\\]/g, percentEncoded);
   const body =
-    mark("code") && !text.includes("`") ? `\`${text}\`` : escaped(text, !!(before || after || href) || text.includes("]("));
+    mark("code") && !text.includes("`") ? `\`${text}\`` : escapeText(text, !!(before || after || href) || text.includes("]("));
   if (!text || !run.marks.length) return lead + (text && body) + trail;
   const standsAlone =
     /(^|\s)$/.test(before + lead) &&
@@ -106,7 +109,7 @@ function lineOf(paragraph: Node): string {
   const all = paragraph.textContent;
   let line = all.trim() && STARTS_BLOCK.test(all) ? JOINER : "";
   paragraph.forEach((run, at) => {
-    line += marked(run, all.slice(0, at), all.slice(at + run.nodeSize));
+    line += runToMarkdown(run, all.slice(0, at), all.slice(at + run.nodeSize));
   });
   // The server takes a word with `:\` for a Windows path, and shows all of its backslashes.
   return line.replace(/\S+/g, (word) => (/[*_`[\]]/.test(word) ? word.replaceAll(":\\", `:${JOINER}\\`) : word));

@@ -2,30 +2,31 @@
 
 import { isolate, language } from "../../../i18n/index.ts";
 import { displayTitle } from "../../../i18n/names.ts";
-import { ask, asked } from "../../../staff/address.ts";
-import { agentName, channelTitle, queueTitle, resultName, serviceTitle, tagTitle } from "../../../staff/choices.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
+import { agentName, channelTitle, dispositionTitle, queueTitle, serviceTitle, tagTitle } from "../../../staff/choices.ts";
 import { CloseIcon } from "../../../ui/index.tsx";
 import { timeInZone } from "../contribution.ts";
 import { tHistory } from "../i18n.ts";
-import { DEADLINES, type Filter, filterValues, isDay, toDay, WEB, without } from "../search.ts";
+import { DEADLINES, type Filter, filterValues, isDay, toDay, WEB_CHANNEL, withoutFilter } from "../search.ts";
 
-const dayWord = (filter: "from" | "to", said: string): string => {
-  const chosen = toDay(filter, said);
-  if (!chosen) return said;
+const dayText = (filter: "from" | "to", value: string): string => {
+  const chosen = toDay(filter, value);
+  if (!chosen) return value;
   const at = new Date(`${chosen}T12:00:00`);
   const isThisYear = at.getFullYear() === new Date().getFullYear();
   const options: Intl.DateTimeFormatOptions = { day: "numeric", month: "short", ...(isThisYear ? {} : { year: "numeric" }) };
   return new Intl.DateTimeFormat(language.value, options).format(at);
 };
 
-export const channelName = (channel: string): string => (channel === WEB ? tHistory("filter.web") : channelTitle(channel));
+export const channelName = (channel: string): string =>
+  channel === WEB_CHANNEL ? tHistory("filter.web") : channelTitle(channel);
 
 /** A filter in words; empty if it needs no mention. `zone` is set for the filters of a report. */
 export function filterText(filter: Filter, value: string, zone = ""): string {
   switch (filter) {
     case "from":
     case "to":
-      return tHistory(`filter.${filter}Is`, { day: zone && !isDay(value) ? timeInZone(value, zone) : dayWord(filter, value) });
+      return tHistory(`filter.${filter}Is`, { day: zone && !isDay(value) ? timeInZone(value, zone) : dayText(filter, value) });
     case "agent":
     case "bot":
       return agentName(value);
@@ -46,7 +47,7 @@ export function filterText(filter: Filter, value: string, zone = ""): string {
       return deadline ? tHistory(`missed.${deadline}`) : value;
     }
     case "disposition":
-      return resultName(value);
+      return dispositionTitle(value);
     case "time":
       return value === "business" ? tHistory("figure.business") : "";
     case "metric":
@@ -62,7 +63,7 @@ export function filterText(filter: Filter, value: string, zone = ""): string {
 }
 
 export function Chips() {
-  const active = filterValues(asked.value).filter(([filter]) => filter !== "q");
+  const active = filterValues(urlQuery.value).filter(([filter]) => filter !== "q");
   return (
     <>
       {active.map(([filter, value]) => {
@@ -75,7 +76,7 @@ export function Chips() {
             class="chip"
             aria-label={label}
             title={label}
-            onClick={() => ask(without(asked.value, filter, value), { step: true })}
+            onClick={() => updateQuery(withoutFilter(urlQuery.value, filter, value), { step: true })}
           >
             <span dir="auto">{text}</span>
             <CloseIcon size="small" />

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { ContactSummary } from "../../../api/index.ts";
 import { ContactDialog, contactDetail, contactName, useContactSearch } from "../../../contacts/index.ts";
-import { ask } from "../../../staff/address.ts";
+import { updateQuery } from "../../../staff/address.ts";
 import { PersonIcon } from "../../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
 
@@ -35,7 +35,7 @@ export function Contacts({ text }: { text: string }) {
           summary={shown.value}
           onOpen={({ session }) => {
             close();
-            ask({ open: session }, { step: true });
+            updateQuery({ open: session }, { step: true });
           }}
           onClose={close}
         />

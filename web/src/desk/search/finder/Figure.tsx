@@ -2,7 +2,7 @@
 
 import type { MetricInfo } from "../../../api/index.ts";
 import { displayTitle } from "../../../i18n/names.ts";
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { callStaff } from "../../../staff/index.ts";
 import { useResource } from "../../../staff/requests.ts";
 import { Button } from "../../../ui/index.tsx";
@@ -12,8 +12,8 @@ import { filterValues } from "../search.ts";
 import { filterText } from "./Chips.tsx";
 
 export function Figure() {
-  const address = asked.value;
-  const leave = () => ask(toView("all"), { step: true });
+  const address = urlQuery.value;
+  const leave = () => updateQuery(toView("all"), { step: true });
   return (
     <>
       <header class="figure-heading">

@@ -5,14 +5,14 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { redactionCount } from "../../../channels/index.ts";
 import { isSampleShown } from "../../../channels/timeline/sample.ts";
 import { dayAndTime, isolate } from "../../../i18n/index.ts";
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { isSupervisor } from "../../../staff/index.ts";
 import { Button } from "../../../ui/index.tsx";
 import { fromRecord } from "../../inbox/entries.ts";
 import type { Desk } from "../../state/desk.ts";
 import { LIST_POLL_MS, pollWhileActive } from "../../state/polling.ts";
 import { shareText } from "../contribution.ts";
-import { Finds, shownFinds } from "../finds.ts";
+import { SearchResults, shownResults } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
 import { FILTERS, filterValues, isBackwards, viewOf } from "../search.ts";
 import { Chips } from "./Chips.tsx";
@@ -25,22 +25,22 @@ import { SaveList } from "./SaveList.tsx";
 import { SearchField } from "./SearchField.tsx";
 import { Views } from "./Views.tsx";
 
-function useFinds(desk: Desk): Finds {
-  const finds = useMemo(() => new Finds(), []);
+function useSearchResults(desk: Desk): SearchResults {
+  const finds = useMemo(() => new SearchResults(), []);
   useEffect(() => {
-    shownFinds.value = finds;
+    shownResults.value = finds;
     desk.lists.readRest = () => finds.readRest();
     return () => {
-      shownFinds.value = null;
+      shownResults.value = null;
     };
   }, []);
   // Snippets may hold redacted text, and a bulk action changes rows. Otherwise the list keeps its place.
   useEffect(() => {
     if (finds.state.peek() !== "asks") void finds.reload();
-  }, [asked.value["q"] ? redactionCount.value : 0, desk.bulk.total.value && desk.lists.revision.value]);
+  }, [urlQuery.value["q"] ? redactionCount.value : 0, desk.bulk.total.value && desk.lists.revision.value]);
   useEffect(() => {
-    if (!isBackwards(asked.value)) void finds.search(asked.value);
-  }, [asked.value]);
+    if (!isBackwards(urlQuery.value)) void finds.search(urlQuery.value);
+  }, [urlQuery.value]);
   useEffect(() => pollWhileActive(() => desk.bulk.selected.peek().length > 0 || void finds.refresh(), LIST_POLL_MS), []);
   useLayoutEffect(() => {
     desk.lists.viewRows.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
@@ -49,17 +49,17 @@ function useFinds(desk: Desk): Finds {
 }
 
 export function Finder({ desk }: { desk: Desk }) {
-  const finds = useFinds(desk);
+  const finds = useSearchResults(desk);
   // A reversed period is not sent, so `finds` still describes the previous search.
-  const isSent = !isBackwards(asked.value);
+  const isSent = !isBackwards(urlQuery.value);
   const results = isSent ? finds.results.value : [];
-  const view = viewOf(asked.value);
-  const unit = useMetricUnit(asked.value["metric"] ?? "");
+  const view = viewOf(urlQuery.value);
+  const unit = useMetricUnit(urlQuery.value["metric"] ?? "");
   return (
     <section class="finder" aria-label={tHistory("finds.title")}>
       {view === "figure" ? <Figure /> : <Controls />}
       <div class="count-line">
-        <span role="status">{isSent && count(finds)}</span>
+        <span role="status">{isSent && countText(finds)}</span>
 
         {results.length > 0 && view === "conversations" && <SaveList />}
       </div>
@@ -71,7 +71,7 @@ export function Finder({ desk }: { desk: Desk }) {
         {finds.unlisted.value > 0 && <p class="notice">{tHistory("figure.unlisted", { count: finds.unlisted.value })}</p>}
       </div>
       <div class="roll-list">
-        <Nothing finds={finds} />
+        <NoResults finds={finds} />
         <ul>
           {results.map((result) =>
             "head" in result ? (
@@ -93,8 +93,8 @@ export function Finder({ desk }: { desk: Desk }) {
 }
 
 function Controls() {
-  const { q, contact } = asked.value;
-  const isItems = viewOf(asked.value) === "items";
+  const { q, contact } = urlQuery.value;
+  const isItems = viewOf(urlQuery.value) === "items";
   return (
     <>
       <SearchField />
@@ -109,75 +109,75 @@ function Controls() {
 }
 
 /** The server stops counting at some point after this number. */
-const COUNTED = 10_000;
+const COUNT_MAX = 10_000;
 
 /** The number of results, or the progress of the search. */
-function count({ state, results, total, isMinimum, isSlow }: Finds): string {
+function countText({ state, results, total, isMinimum, isSlow }: SearchResults): string {
   const loaded = results.value.length;
   if (state.value === "asks") return tHistory(isSlow.value ? "finds.slow" : "finds.asks");
   if (loaded === 0) return "";
   const all = state.value === "all" ? loaded : total.value;
   if (all === null) return tHistory("finds.some", { count: loaded });
   if (isMinimum.value && state.value !== "all")
-    return tHistory("finds.least", { count: Math.max(loaded, Math.min(all, COUNTED)) });
-  return tHistory(viewOf(asked.value) === "items" ? "items.all" : "finds.all", { count: all });
+    return tHistory("finds.least", { count: Math.max(loaded, Math.min(all, COUNT_MAX)) });
+  return tHistory(viewOf(urlQuery.value) === "items" ? "items.all" : "finds.all", { count: all });
 }
 
 /** Why nothing is listed, and what to do. */
-function Nothing({ finds }: { finds: Finds }) {
-  const view = viewOf(asked.value);
-  const isAsked = filterValues(asked.value).length > 0;
-  const away = isAsked && view !== "figure" && (
-    <Button onClick={() => ask(Object.fromEntries(FILTERS[view].map((filter) => [filter, ""])), { step: true })}>
+function NoResults({ finds }: { finds: SearchResults }) {
+  const view = viewOf(urlQuery.value);
+  const isAsked = filterValues(urlQuery.value).length > 0;
+  const clearButton = isAsked && view !== "figure" && (
+    <Button onClick={() => updateQuery(Object.fromEntries(FILTERS[view].map((filter) => [filter, ""])), { step: true })}>
       {tHistory("filter.allAway")}
     </Button>
   );
-  if (isBackwards(asked.value)) {
-    return <Empty title={tHistory("finds.backwards")} how={tHistory("finds.backwardsHow")} more={away} />;
+  if (isBackwards(urlQuery.value)) {
+    return <Empty title={tHistory("finds.backwards")} hint={tHistory("finds.backwardsHow")} more={clearButton} />;
   }
   if (finds.state.value === "refused") {
-    const { detail = "", title = "", code, field } = finds.refusal.value ?? {};
+    const { detail = "", title = "", code, field } = finds.rejection.value ?? {};
     if (code === "search_unavailable") {
       const retry = <Button onClick={() => void finds.reload()}>{tHistory("sheet.again")}</Button>;
-      return <Empty title={tHistory("finds.unavailable")} how={tHistory("finds.unavailableHow")} more={retry} />;
+      return <Empty title={tHistory("finds.unavailable")} hint={tHistory("finds.unavailableHow")} more={retry} />;
     }
     const rejected = tHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
-    const how = code === "malformed_query" && field === "q" ? tHistory("finds.badText") : rejected;
-    return <Empty title={tHistory("finds.refused")} how={how} more={away} />;
+    const hint = code === "malformed_query" && field === "q" ? tHistory("finds.badText") : rejected;
+    return <Empty title={tHistory("finds.refused")} hint={hint} more={clearButton} />;
   }
   if (finds.state.value !== "all" || finds.results.value.length > 0) return null;
   const kind = isAsked ? "none" : "empty";
   const subject = view === "items" ? "items" : "finds";
-  const how = view === "figure" ? "figure.noneHow" : asked.value["q"] ? "text.noneHow" : (`${subject}.${kind}How` as const);
-  return <Empty title={tHistory(`${subject}.${kind}`)} how={tHistory(how)} more={away} />;
+  const hint = view === "figure" ? "figure.noneHow" : urlQuery.value["q"] ? "text.noneHow" : (`${subject}.${kind}How` as const);
+  return <Empty title={tHistory(`${subject}.${kind}`)} hint={tHistory(hint)} more={clearButton} />;
 }
 
-function Empty({ title, how, more }: { title: string; how: string; more: ComponentChildren }) {
+function Empty({ title, hint, more }: { title: string; hint: string; more: ComponentChildren }) {
   return (
     <div class="empty" role="status">
       <p>
         <b>{title}</b>
       </p>
-      <p>{how}</p>
+      <p>{hint}</p>
       {more}
     </div>
   );
 }
 
 /** Loads the next page when it comes into view; the button does the same. */
-function More({ finds }: { finds: Finds }) {
+function More({ finds }: { finds: SearchResults }) {
   const end = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!end.current) return;
     const watch = new IntersectionObserver(([seen]) => {
-      if (seen?.isIntersecting) void finds.more();
+      if (seen?.isIntersecting) void finds.loadMore();
     });
     watch.observe(end.current);
     return () => watch.disconnect();
   }, []);
   return (
     <div ref={end} class="more">
-      <Button bare onClick={() => void finds.more()}>
+      <Button bare onClick={() => void finds.loadMore()}>
         {tHistory("finds.more")}
       </Button>
     </div>

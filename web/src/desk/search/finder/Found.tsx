@@ -4,8 +4,8 @@ import type { FoundItem, RecordHead } from "../../../api/index.ts";
 import { labelOf } from "../../../contacts/index.ts";
 import { dayAndTime } from "../../../i18n/index.ts";
 import { tStaff } from "../../../i18n/staff.ts";
-import { asked, linkTo } from "../../../staff/address.ts";
-import { resultName } from "../../../staff/choices.ts";
+import { linkTo, urlQuery } from "../../../staff/address.ts";
+import { dispositionTitle } from "../../../staff/choices.ts";
 import { ExternalIcon } from "../../../ui/index.tsx";
 import { fromRecord } from "../../inbox/entries.ts";
 import { EntryRow } from "../../list/EntryRow.tsx";
@@ -20,12 +20,12 @@ const hasAgent = (desk: Desk, session: string): boolean =>
 /** `contribution` is what the conversation adds to a report's figure. */
 export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: RecordHead; contribution: string | undefined }) {
   const { contact, identity, started, disposition, snippets } = head;
-  const zone = reportZone(asked.value);
+  const zone = reportZone(urlQuery.value);
   const numbered = contact["customer"] && tStaff("customer.numbered", { number: contact["customer"] });
   const found = {
     alias: contact["email"] || contact["phone"] || identity || numbered || Object.values(contact)[0] || "",
     time: zone ? timeInZone(started, zone) : dayAndTime(started),
-    result: contribution || resultName(disposition ?? ""),
+    result: contribution || dispositionTitle(disposition ?? ""),
     snippets: !!snippets?.length && <Snippets snippets={snippets} />,
   };
   const entry = fromRecord(head);
@@ -35,7 +35,7 @@ export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: Re
 }
 
 export function FoundInteraction({ found: { item, at, contact_name: name, snippets } }: { found: FoundItem }) {
-  const isHere = asked.value["item"] === item.item_id;
+  const isHere = urlQuery.value["item"] === item.item_id;
   return (
     <li>
       <a

@@ -1,7 +1,7 @@
 /** Downloads all results as a file, and shows the progress. */
 
 import { useSignal } from "@preact/signals";
-import { asked } from "../../../staff/address.ts";
+import { urlQuery } from "../../../staff/address.ts";
 import { Menu } from "../../../staff/parts/Menu.tsx";
 import { Button, DownloadIcon } from "../../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
@@ -11,7 +11,9 @@ export function SaveList() {
   const failure = useSignal<"save.failed" | "save.tooMany" | null>(null);
   const save = (kind: "csv" | "json") => {
     failure.value = null;
-    saveList(asked.value, kind).catch((error) => (failure.value = error instanceof RangeError ? "save.tooMany" : "save.failed"));
+    saveList(urlQuery.value, kind).catch(
+      (error) => (failure.value = error instanceof RangeError ? "save.tooMany" : "save.failed"),
+    );
   };
   if (saving.value) {
     return (
@@ -26,7 +28,7 @@ export function SaveList() {
   return (
     <>
       {failure.value && <span role="alert">{tHistory(failure.value)}</span>}
-      <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
+      <Menu label={tHistory("save.title")} icon={DownloadIcon} showsLabel>
         <Button bare onClick={() => save("csv")}>
           {tHistory("save.csv")}
         </Button>

@@ -1,23 +1,23 @@
 /** The search field, and the help for its syntax. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { Menu } from "../../../staff/parts/Menu.tsx";
 import { HelpIcon, SearchIcon } from "../../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
 import { viewOf } from "../search.ts";
 
 /** The server's limit. */
-const QUERY_CHARS = 1000;
+const QUERY_CHARS_MAX = 1000;
 
 export function SearchField() {
   const input = useRef<HTMLInputElement>(null);
-  const current = asked.value["q"] ?? "";
-  const subject = viewOf(asked.value) === "items" ? "items" : "text";
+  const current = urlQuery.value["q"] ?? "";
+  const subject = viewOf(urlQuery.value) === "items" ? "items" : "text";
   useEffect(() => {
     if (input.current && input.current.value !== current) input.current.value = current;
   }, [current]);
-  const submit = () => ask({ q: input.current?.value.trim() ?? "", item: "" }, { step: true });
+  const submit = () => updateQuery({ q: input.current?.value.trim() ?? "", item: "" }, { step: true });
   return (
     <form
       class="find"
@@ -32,7 +32,7 @@ export function SearchField() {
         ref={input}
         type="search"
         dir="auto"
-        maxLength={QUERY_CHARS}
+        maxLength={QUERY_CHARS_MAX}
         aria-label={tHistory(`${subject}.label`)}
         placeholder={tHistory(`${subject}.hint`)}
         onInput={({ currentTarget }) => {

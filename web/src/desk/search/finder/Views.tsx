@@ -1,6 +1,6 @@
 /** Switches the search between conversations and interactions from other systems. */
 
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { tHistory } from "../i18n.ts";
 import { viewOf } from "../search.ts";
 
@@ -13,8 +13,8 @@ export function Views() {
           <input
             type="radio"
             name="view"
-            checked={viewOf(asked.value) === view}
-            onChange={() => ask({ tab: view === "items" ? view : "", item: "" }, { step: true })}
+            checked={viewOf(urlQuery.value) === view}
+            onChange={() => updateQuery({ tab: view === "items" ? view : "", item: "" }, { step: true })}
           />
           {tHistory(`view.${view}`)}
         </label>

@@ -3,16 +3,16 @@
 import { useSignal } from "@preact/signals";
 import type { FoundItem } from "../../../api/index.ts";
 import { ContactDialog, labelOf } from "../../../contacts/index.ts";
-import { Linked } from "../../../conversation/index.ts";
+import { LinkedText } from "../../../conversation/index.ts";
 import { day, time } from "../../../i18n/index.ts";
-import { ask, asked } from "../../../staff/address.ts";
+import { updateQuery, urlQuery } from "../../../staff/address.ts";
 import { Button, PersonIcon, RightIcon } from "../../../ui/index.tsx";
-import { shownFinds } from "../finds.ts";
+import { shownResults } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
 import { matchedWords, useHighlights } from "./highlight.ts";
 
 export function ItemSheet() {
-  const selected = shownFinds.value?.results.value.find(({ id }) => id === asked.value["item"]);
+  const selected = shownResults.value?.results.value.find(({ id }) => id === urlQuery.value["item"]);
   const found = selected && "found" in selected ? selected.found : undefined;
   return (
     <section class="sheet wide" aria-label={tHistory("items.sheet")}>
@@ -34,7 +34,7 @@ function Item({ found: { item, at, contact_id, contact_name: name, snippets } }:
   return (
     <>
       <header>
-        <Button bare small class="back" iconLabel={tHistory("sheet.back")} onClick={() => ask({ item: "" })}>
+        <Button bare small class="back" iconLabel={tHistory("sheet.back")} onClick={() => updateQuery({ item: "" })}>
           <RightIcon class="back-arrow" />
         </Button>
         <h2 class="cut" dir="auto">
@@ -49,7 +49,7 @@ function Item({ found: { item, at, contact_id, contact_name: name, snippets } }:
       <article class="item-text" tabIndex={0}>
         <h3 dir="auto">{item.title}</h3>
         <p dir="auto">
-          <Linked text={[item.text, item.url].filter(Boolean).join("\n\n")} />
+          <LinkedText text={[item.text, item.url].filter(Boolean).join("\n\n")} />
         </p>
       </article>
       {isContactOpen.value && (
@@ -57,7 +57,7 @@ function Item({ found: { item, at, contact_id, contact_name: name, snippets } }:
           summary={{ contact_id, names: name ? [name] : [], identifiers: [] }}
           onOpen={({ session }) => {
             close();
-            ask({ tab: "", item: "", open: session }, { step: true });
+            updateQuery({ tab: "", item: "", open: session }, { step: true });
           }}
           onClose={close}
         />

@@ -10,7 +10,7 @@ import { tHistory } from "../i18n.ts";
 import { useHighlights } from "./highlight.ts";
 
 /** Events that the timeline shows with their text. Userdata and contact attributes can match too. */
-const SHOWN = ["message", "note", "notice"];
+const TEXT_EVENT_TYPES = ["message", "note", "notice"];
 
 interface Steps {
   count: number;
@@ -20,11 +20,11 @@ interface Steps {
   move: (by: number) => void;
 }
 
-function useMatches({ model, pinned }: Conversation, q: string): Steps {
+function useMatches({ model, extraRows: pinned }: Conversation, q: string): Steps {
   const { session } = model;
   const read = async () => (q ? callStaff("GET /v1/records/{session}/matches", { path: { session }, query: { q } }) : null);
   const { seqs: matching = [], words = [] } = useResource(read, `${session} ${q}`).data.value ?? {};
-  const shown = new Set(model.events.value.filter(({ type }) => SHOWN.includes(type)).map(({ seq }) => seq));
+  const shown = new Set(model.events.value.filter(({ type }) => TEXT_EVENT_TYPES.includes(type)).map(({ seq }) => seq));
   const seqs = matching.filter((seq) => shown.has(seq));
   const index = useSignal(0);
   const seq = seqs[index.value];
@@ -45,12 +45,12 @@ function useMatches({ model, pinned }: Conversation, q: string): Steps {
   return { count: seqs.length, index: index.value, rows, move };
 }
 
-export function Matches({ one, q }: { one: Conversation; q: string }) {
-  const { count, index, rows, move } = useMatches(one, q);
+export function Matches({ conversation, q }: { conversation: Conversation; q: string }) {
+  const { count, index, rows, move } = useMatches(conversation, q);
   useLayoutEffect(() => {
-    one.pinned.value = rows;
+    conversation.extraRows.value = rows;
     return () => {
-      one.pinned.value = 0;
+      conversation.extraRows.value = 0;
     };
   }, [rows]);
   if (count === 0) return null;

@@ -4,7 +4,7 @@ import { RedactDataMenu } from "../../../channels/index.ts";
 import { isSample } from "../../../channels/timeline/sample.ts";
 import { PrivacyMenu } from "../../../contacts/index.ts";
 import { isolate } from "../../../i18n/index.ts";
-import { agentName, resultName } from "../../../staff/choices.ts";
+import { agentName, dispositionTitle } from "../../../staff/choices.ts";
 import { waitTime } from "../../../staff/index.ts";
 import { ErrorLine } from "../../../staff/parts/FormDialog.tsx";
 import { Menu } from "../../../staff/parts/Menu.tsx";
@@ -13,9 +13,9 @@ import { Button, DownloadIcon } from "../../../ui/index.tsx";
 import type { Conversation } from "../../state/conversation.ts";
 import { tHistory } from "../i18n.ts";
 import { saveTranscript } from "../save.ts";
-import { type Sum, sum } from "./sum.ts";
+import { type ConversationSummary, summarize } from "./sum.ts";
 
-export function RecordDetails({ one: { session, model, facts } }: { one: Conversation }) {
+export function RecordDetails({ conversation: { session, model, facts } }: { conversation: Conversation }) {
   const { error, run } = useAction();
   return (
     <section class="record">
@@ -23,9 +23,9 @@ export function RecordDetails({ one: { session, model, facts } }: { one: Convers
         {tHistory("sheet.title")}
         {isSample(model.events.value) && <span class="chip sample">{tHistory("sample")}</span>}
       </h2>
-      {facts.value.isClosed && <Figures all={sum(model.events.value)} />}
+      {facts.value.isClosed && <Figures summary={summarize(model.events.value)} />}
       <div class="contact-actions">
-        <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
+        <Menu label={tHistory("save.title")} icon={DownloadIcon} showsLabel>
           {(["json", "xml"] as const).map((kind) => (
             <Button key={kind} bare onClick={() => void run(() => saveTranscript(session, kind))}>
               {tHistory("save.one", { kind: kind.toUpperCase() })}
@@ -40,13 +40,13 @@ export function RecordDetails({ one: { session, model, facts } }: { one: Convers
   );
 }
 
-export function Figures({ all }: { all: Sum }) {
+export function Figures({ summary: all }: { summary: ConversationSummary }) {
   const names = (list: string[]) => list.map((agent) => isolate(agentName(agent))).join(", ");
   const [agents, coaches] = [names(all.agents), names(all.coaches)];
   const rows = [
-    [tHistory("sum.waited"), all.waited !== null && waitTime(all.waited)],
-    [tHistory("sum.talked"), all.talked !== null && waitTime(all.talked)],
-    [tHistory("sum.result"), resultName(all.result)],
+    [tHistory("sum.waited"), all.waitSeconds !== null && waitTime(all.waitSeconds)],
+    [tHistory("sum.talked"), all.talkSeconds !== null && waitTime(all.talkSeconds)],
+    [tHistory("sum.result"), dispositionTitle(all.result)],
     [tHistory("sum.by"), coaches ? tHistory("sum.coached", { agents, coaches }) : agents],
   ].filter(([, value]) => value);
   if (rows.length === 0) return null;

@@ -6,9 +6,9 @@
 import { useEffect } from "preact/hooks";
 import type { SnippetPart } from "../../../api/index.ts";
 
-const NAME = "search-match";
-/** Scripts without spaces between words. */
-const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u;
+const HIGHLIGHT_NAME = "search-match";
+const UNSPACED_SCRIPTS =
+  /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u;
 const LETTER = /[\p{L}\p{M}]/u;
 const DIGIT = /\p{N}/u;
 
@@ -18,7 +18,7 @@ export const matchedWords = ({ parts }: { parts: SnippetPart[] }): string[] =>
 /** Whether two adjacent characters belong to the same word. */
 function isJoined(left = "", right = ""): boolean {
   const both = (kind: RegExp) => kind.test(left) && kind.test(right);
-  return !UNSPACED.test(left + right) && (both(LETTER) || both(DIGIT));
+  return !UNSPACED_SCRIPTS.test(left + right) && (both(LETTER) || both(DIGIT));
 }
 
 /** The start and end of each occurrence of a word that is not part of a longer one. */
@@ -57,14 +57,14 @@ export function useHighlights(selector: string, words: string[]): void {
       for (const element of sheet.querySelectorAll(selector)) {
         for (const range of rangesIn(element, words)) highlight.add(range);
       }
-      CSS.highlights.set(NAME, highlight);
+      CSS.highlights.set(HIGHLIGHT_NAME, highlight);
     };
     update();
     const observer = new MutationObserver(update);
     observer.observe(sheet, { childList: true, subtree: true });
     return () => {
       observer.disconnect();
-      CSS.highlights.delete(NAME);
+      CSS.highlights.delete(HIGHLIGHT_NAME);
     };
   }, [selector, words.join("\n")]);
 }

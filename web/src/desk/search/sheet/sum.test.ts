@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Event } from "../../../api/index.ts";
-import { sum } from "./sum.ts";
+import { summarize } from "./sum.ts";
 
 const at = (second: number) => new Date(Date.UTC(2026, 11, 24, 12, 0, second)).toISOString();
 const events = [
@@ -15,7 +15,7 @@ const events = [
 const all = events.map((event, n) => ({ seq: n + 1, at: at(n * 10), audience: "all", ...event }) as Event);
 
 test("the summary has the wait, the duration, agents and coaches, but no silent monitor", () => {
-  expect(sum(all)).toEqual({
+  expect(summarize(all)).toEqual({
     nick: "Leyla",
     waited: 15,
     talked: 30,
@@ -31,16 +31,16 @@ const journal = (...events: object[]) =>
 const joins = (agent: string, audience: string) => ({ type: "joined", party: { role: "agent", agent, audience } });
 
 test("an agent who coaches and then serves is named once", () => {
-  expect(sum(journal(joins("ben", "staff"), joins("ben", "all")))).toMatchObject({ agents: ["ben"], coaches: [] });
+  expect(summarize(journal(joins("ben", "staff"), joins("ben", "all")))).toMatchObject({ agents: ["ben"], coaches: [] });
 });
 
 test("an imported conversation lasts from its first message, and has no coaches", () => {
   const created = { type: "created", data: { "import.source": "old" } };
   const imported = journal(created, joins("kim", "staff"), joins("ben", "all"), { type: "closed", at: at(20) });
-  expect(sum(imported)).toMatchObject({ waited: null, talked: 20, agents: ["ben"], coaches: [] });
-  expect(sum(imported.map((event) => ({ ...event, at: at(0) }))).talked).toBeNull();
+  expect(summarize(imported)).toMatchObject({ waited: null, talked: 20, agents: ["ben"], coaches: [] });
+  expect(summarize(imported.map((event) => ({ ...event, at: at(0) }))).talkSeconds).toBeNull();
 });
 
 test("an unanswered customer waited until the end", () => {
-  expect(sum(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
+  expect(summarize(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
 });

@@ -3,11 +3,11 @@
 import type { Event } from "../../../api/index.ts";
 import { importedData } from "../../../channels/timeline/imported.ts";
 
-export interface Sum {
+export interface ConversationSummary {
   nick: string;
   /** In seconds. `waited` is null if there was no wait, and `talked` if no agent took the conversation. */
-  waited: number | null;
-  talked: number | null;
+  waitSeconds: number | null;
+  talkSeconds: number | null;
   /** Sign-in names, in the order of joining. */
   agents: string[];
   coaches: string[];
@@ -17,8 +17,16 @@ export interface Sum {
 
 const seconds = (from: string, to: string): number => Math.max(0, Math.round((Date.parse(to) - Date.parse(from)) / 1000));
 
-export function sum(events: readonly Event[]): Sum {
-  const out: Sum = { nick: "", waited: null, talked: null, agents: [], coaches: [], result: "", notes: [] };
+export function summarize(events: readonly Event[]): ConversationSummary {
+  const out: ConversationSummary = {
+    nick: "",
+    waitSeconds: null,
+    talkSeconds: null,
+    agents: [],
+    coaches: [],
+    result: "",
+    notes: [],
+  };
   let queued = "";
   let began = "";
   let ended = "";
@@ -40,9 +48,9 @@ export function sum(events: readonly Event[]): Sum {
     if (event.type === "note") out.notes.push(event.text);
   }
   const last = ended || events.at(-1)?.at || "";
-  if (queued) out.waited = seconds(queued, began || last);
-  if (began) out.talked = seconds(began, last);
+  if (queued) out.waitSeconds = seconds(queued, began || last);
+  if (began) out.talkSeconds = seconds(began, last);
   // In an imported conversation, agents join only with their first reply, and the authors of notes are not coaches.
-  if (importedData(events)) return { ...out, talked: seconds(events[0]?.at ?? last, last) || null, coaches: [] };
+  if (importedData(events)) return { ...out, talkSeconds: seconds(events[0]?.at ?? last, last) || null, coaches: [] };
   return { ...out, coaches: out.coaches.filter((coach) => !out.agents.includes(coach)) };
 }

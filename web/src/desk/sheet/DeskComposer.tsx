@@ -16,7 +16,7 @@ import {
   tChannel,
   useObstacle,
 } from "../../channels/index.ts";
-import { Attach, Composer, Held, isSend } from "../../conversation/index.ts";
+import { Attach, Composer, HeldFiles, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { agentName, serviceOf } from "../../staff/choices.ts";
 import { useColleagues } from "../../staff/colleagues.tsx";
@@ -28,49 +28,49 @@ import { commandOf, keyOf } from "../commands/keys.ts";
 import { AssistBar, EmailBox, ReplyRecipients } from "../deferred.ts";
 import { guardOf } from "../email/send.ts";
 import { tDesk } from "../i18n.ts";
-import { Attached } from "../responses/Attached.tsx";
-import { Beside } from "../responses/Beside.tsx";
-import { beside } from "../responses/choices.ts";
+import { AttachedFile } from "../responses/AttachedFile.tsx";
+import { buildContent } from "../responses/choices.ts";
+import { DraftContent } from "../responses/DraftContent.tsx";
 import { Macro } from "../responses/Macro.tsx";
 import { Responses } from "../responses/Responses.tsx";
-import { RESPONSES, useSearch } from "../responses/search.ts";
+import { RESPONSES_ID, useSearch } from "../responses/search.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
-import { useAudience, useDraftStart, Way } from "./audience.tsx";
+import { AudienceOption, useAudience, useDraftStart } from "./audience.tsx";
 import { isBlocked, type Reply, sendFiles, sendReply } from "./reply.ts";
 
-interface WriteProps {
+interface DeskComposerProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
   name: string;
   /** Null for a web chat. */
   channel: SessionChannel | null;
 }
 
-export function Write({ desk, one, name, channel }: WriteProps) {
-  const { audience, inbox, unit, service, phase } = one.facts.value;
+export function DeskComposer({ desk, conversation, name, channel }: DeskComposerProps) {
+  const { audience, inbox, unit, service, phase } = conversation.facts.value;
   // A mentioned colleague has not joined the chat, and can write only notes.
   const isGuest = phase !== "open";
   const isCoach = isGuest || audience !== "all";
-  const { to, isPromoted } = useAudience(one, isCoach);
+  const { to, isPromoted } = useAudience(conversation, isCoach);
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
-  const isSending = !isWhisper && one.isSending.value;
+  const isSending = !isWhisper && conversation.isSending.value;
   const isSendingChat = isSending && !isEmail;
   const customer = isolate(name);
   const choosing = useSignal(false);
-  const draft = one.written(to);
-  const edited = isSendingChat ? one.written("ahead") : draft;
-  const { text, content: shown, choices: lines, file, quote, files } = draft;
-  const { finder, list, onKey } = useSearch(one.session, draft, { isOn: !isWhisper, takesSteps: true });
+  const draft = conversation.fullDraft(to);
+  const edited = isSendingChat ? conversation.fullDraft("ahead") : draft;
+  const { text, content: contentJson, choices: lines, file, quote, files } = draft;
+  const { finder, list, onKey } = useSearch(conversation.session, draft, { isOn: !isWhisper, takesSteps: true });
   const hasSteps = !isWhisper && draft.steps.length > 0;
   const found = finder.found.value;
   const channelObstacle = useObstacle(channel);
   const obstacle = isWhisper ? null : channelObstacle;
-  const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
-  const content = isWhisper ? undefined : beside(shown.value, lines.value);
-  const canPark = one.canPark && !isWhisper && !obstacle;
+  const onTemplate = channel?.templates.length && !isWhisper ? () => (conversation.dialog.value = "template") : undefined;
+  const content = isWhisper ? undefined : buildContent(contentJson.value, lines.value);
+  const canPark = conversation.canPark && !isWhisper && !obstacle;
   const canComplete = !!inbox && canPark;
   const mayMention = isWhisper && (inbox || serviceOf(service)?.inbox);
   useColleagues((hasMore) => (mayMention ? ["", ...mentionSearches(text.value, hasMore)] : []), unit);
@@ -84,8 +84,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     document.getElementById("write")?.closest("form")?.requestSubmit();
     next.current = null;
   };
-  const draftStart = useDraftStart(one, channel?.kind === "email");
-  const dialogStart = useMemo(draftStart, [one.dialog.value]);
+  const draftStart = useDraftStart(conversation, channel?.kind === "email");
+  const dialogStart = useMemo(draftStart, [conversation.dialog.value]);
   // A note and an email have different boxes, so switching between them drops the focus.
   const isSwitch = useRef(false);
   const takesFocus = () => (isSwitch.current ? document.activeElement === document.body : desk.wantsToWrite);
@@ -94,26 +94,27 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     if (takesFocus()) box?.focus();
     isSwitch.current ||= !!box;
   }, [isEmail]);
-  const suggested = list.activeId ? { id: RESPONSES, row: list.activeId } : mention.list;
+  const suggested = list.activeId ? { id: RESPONSES_ID, row: list.activeId } : mention.list;
   const hint = isEmail && !isNarrow() ? tChannel("email.hint") : t("write.hint");
-  const send = (said: string) => {
-    one.fresh.value = undefined;
-    one.trouble.value = "";
+  const send = (message: string) => {
+    conversation.firstUnreadSeq.value = undefined;
+    conversation.sendError.value = "";
     choosing.value = false;
     document.getElementById("write")?.focus();
-    if (!isWhisper) return void sendReply(one, { text: said, channel, after: draftStart(), next: next.current });
-    if (isBlocked(one, draft)) return;
+    if (!isWhisper) return void sendReply(conversation, { text: message, channel, after: draftStart(), next: next.current });
+    if (isBlocked(conversation, draft)) return;
     text.value = "";
-    const mentions = mentionedIn(said, team);
+    const mentions = mentionedIn(message, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
-    if (said && (inbox || isGuest || mentions.length > 0)) one.model.thread.post({ op: "note", text: said, mentions });
-    else if (said) one.model.send(said, { audience: to });
-    if (files.length) void sendFiles(one, draft, to);
+    if (message && (inbox || isGuest || mentions.length > 0))
+      conversation.model.thread.post({ op: "note", text: message, mentions });
+    else if (message) conversation.model.send(message, { audience: to });
+    if (files.length) void sendFiles(conversation, draft, to);
   };
   const remove = (at: number) => {
     if (isSending) return;
     draft.removeFile(at);
-    one.trouble.value = "";
+    conversation.sendError.value = "";
   };
   const hold = (more: File[]) => {
     if (!isSending || isSendingChat) edited.addFiles(more);
@@ -122,14 +123,16 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   return (
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
-      {one.hasModel && !found && !isGuest && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
+      {conversation.hasAssistModel && !found && !isGuest && (
+        <AssistBar conversation={conversation} onSend={isWhisper || obstacle ? undefined : send} />
+      )}
       {found && <Responses found={found} list={list} customer={customer} channel={channel} hasSteps />}
       {isPromoted && (
         <p class="notice" role="alert">
           {tDesk("write.yours", { name: customer })}
         </p>
       )}
-      <Replying one={one} me={desk.agent} />
+      <Replying conversation={conversation} me={desk.agent} />
       {mention.suggestions}
       <Composer
         id="write"
@@ -157,11 +160,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                   {...{ draft, hint, isSending, takesFocus, onKey, onInput }}
                   id="write"
                   label={t("write.label")}
-                  channel={one.facts.value.channel}
-                  model={one.model}
+                  channel={conversation.facts.value.channel}
+                  model={conversation.model}
                   list={suggested}
                   isReply
-                  onRemove={() => (one.trouble.value = "")}
+                  onRemove={() => (conversation.sendError.value = "")}
                 />
               )
             : undefined
@@ -169,18 +172,20 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         list={suggested}
         disabled={obstacle === "optedOut"}
         hint={isWhisper ? tDesk(team.length ? "mention.hint" : "write.whisperHint") : hint}
-        hasFiles={files.length > draft.deleted.length || hasSteps}
+        hasFiles={files.length > draft.deletedPictures.length || hasSteps}
         onSend={send}
         onTyping={(on) => {
-          if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
+          if (!isWhisper) desk.socket.send({ op: "typing", session: conversation.session, on });
         }}
         before={
           <>
             <div class="row">
               <fieldset class="switch">
                 <legend class="unseen">{tDesk("write.to")}</legend>
-                {!isCoach && <Way one={one} to="all" label={tDesk("write.toCustomer", { name: customer })} />}
-                <Way one={one} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
+                {!isCoach && (
+                  <AudienceOption conversation={conversation} to="all" label={tDesk("write.toCustomer", { name: customer })} />
+                )}
+                <AudienceOption conversation={conversation} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
               </fieldset>
               <span class="grow" />
               {isWhisper && (
@@ -190,13 +195,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               )}
             </div>
             {!isWhisper && (
-              <EmailHeader channel={channel} data={one.facts.value.data}>
-                {channel?.cc && <ReplyRecipients one={one} />}
+              <EmailHeader channel={channel} data={conversation.facts.value.data}>
+                {channel?.cc && <ReplyRecipients conversation={conversation} />}
               </EmailHeader>
             )}
             {quote.value && !isWhisper && (
               <div class="row quoting">
-                <Quote model={one.model} seq={Number(quote.value)} />
+                <Quote model={conversation.model} seq={Number(quote.value)} />
                 <Button bare small icon={CloseIcon} iconLabel={tChannel("quote.drop")} onClick={() => (quote.value = "")} />
               </div>
             )}
@@ -205,11 +210,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         after={
           <>
             {isSendingChat && <p class="soft cut">{text.value}</p>}
-            {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
-            {!isWhisper && <Attached file={file} />}
-            {!isWhisper && <Macro one={one} />}
-            {!isEmail && <Held files={isSendingChat ? [...files, ...edited.files] : files} onRemove={remove} />}
-            <ErrorLine text={one.trouble.value} />
+            {!isWhisper && <DraftContent contentJson={contentJson} lines={lines} isOpen={choosing} />}
+            {!isWhisper && <AttachedFile file={file} />}
+            {!isWhisper && <Macro conversation={conversation} />}
+            {!isEmail && <HeldFiles files={isSendingChat ? [...files, ...edited.files] : files} onRemove={remove} />}
+            <ErrorLine text={conversation.sendError.value} />
             {channel && !isWhisper && !isEmail && !obstacle && (
               <>
                 <FallbackPreview
@@ -222,7 +227,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               </>
             )}
             <div class="row tools">
-              {!obstacle && !isGuest && !isEmail && <Attach model={one.model} onFiles={hold} low />}
+              {!obstacle && !isGuest && !isEmail && <Attach model={conversation.model} onFiles={hold} small />}
               {!isWhisper && !isEmail && obstacle !== "optedOut" && (
                 <>
                   <Button
@@ -268,11 +273,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           </>
         }
       />
-      {channel && one.dialog.value === "template" && (
+      {channel && conversation.dialog.value === "template" && (
         <TemplateDialog
           templates={channel.templates}
-          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, after: dialogStart, ...guardOf(one, dialogStart) })}
-          onClose={() => (one.dialog.value = null)}
+          onSend={(filled) =>
+            conversation.model.thread.post({ op: "send", ...filled, after: dialogStart, ...guardOf(conversation, dialogStart) })
+          }
+          onClose={() => (conversation.dialog.value = null)}
         />
       )}
     </div>

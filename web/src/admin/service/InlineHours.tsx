@@ -14,7 +14,7 @@ import { Loaded } from "../parts/Loaded.tsx";
 import { officeHours, unusedEntry } from "../sections/NewEntry.tsx";
 import { tService as t } from "./i18n.ts";
 
-export function OwnHours({ noneLabel = t("hours.always"), ...props }: ControlProps & { noneLabel?: string }) {
+export function InlineHours({ noneLabel = t("hours.always"), ...props }: ControlProps & { noneLabel?: string }) {
   const draft = useDraft();
   const { name = "" } = useContext(FormContext);
   const { error, run } = useAction(errorText);

@@ -10,33 +10,33 @@ import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue } from "../state/facts.ts";
 import { view } from "../state/view.ts";
+import { AgentStatus, NoAnswerNotice } from "./AgentStatus.tsx";
 import { List } from "./List.tsx";
 import { ListFilter } from "./ListFilter.tsx";
-import { LiveChats, useCalmOrder } from "./LiveChats.tsx";
+import { LiveChats, useStableOrder } from "./LiveChats.tsx";
 import { Offer, offerTitle } from "./Offer.tsx";
-import { NoAnswer, Own } from "./Own.tsx";
 import { Views } from "./Views.tsx";
 
 import "./list.css";
 import "./offers.css";
 
-export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
+export function ListPane({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
   const shown = view.value === "contacts" ? "mine" : view.value;
   useLayoutEffect(() => desk.bulk.clear(), [shown]);
   const { value: offers } = desk.offers;
-  const calm = useCalmOrder(desk);
+  const stableOrder = useStableOrder(desk);
   return (
     <aside class="lines" aria-label={tDesk("list.title")}>
       <h1 class="unseen">{tDesk("list.title")}</h1>
-      <Own desk={desk} onCommands={onCommands} />
+      <AgentStatus desk={desk} onCommands={onCommands} />
       {/* Announces each offer once, without its countdown, which a screen reader would repeat every second. */}
       <p class="unseen" role="alert">
         {offers[0] && offerTitle(offers[0], "notify.offer")}
       </p>
       <Announcements desk={desk} />
       <Views desk={desk} />
-      <NoAnswer desk={desk} />
-      <Rejected desk={desk} />
+      <NoAnswerNotice desk={desk} />
+      <RejectedWrites desk={desk} />
       <ul class="offers" aria-label={tDesk("offer.title")}>
         {offers.map((offer, at) => (
           <Offer
@@ -48,13 +48,13 @@ export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void
           />
         ))}
       </ul>
-      <LiveChats desk={desk} calm={calm} />
+      <LiveChats desk={desk} stableOrder={stableOrder} />
       {shown === "all" ? (
         <Finder desk={desk} />
       ) : (
         <>
           <ListFilter />
-          <List key={shown} desk={desk} view={shown} calm={calm} />
+          <List key={shown} desk={desk} view={shown} stableOrder={stableOrder} />
         </>
       )}
       <BulkBar desk={desk} />
@@ -64,7 +64,7 @@ export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void
 
 /** Tells screen readers about overdue replies and about unread conversations. */
 function Announcements({ desk }: { desk: Desk }) {
-  const overdue = desk.held.value.filter(({ facts }) => isOverdue(facts.value));
+  const overdue = desk.liveChats.value.filter(({ facts }) => isOverdue(facts.value));
   const texts = [
     ...overdue.map(({ name }) => tDesk("sheet.overdue", { name: isolate(name) })),
     ...desk.lists.unread.value.map(({ nick, session }) => tDesk("notify.reply", { name: isolate(customerName(nick, session)) })),
@@ -77,12 +77,12 @@ function Announcements({ desk }: { desk: Desk }) {
 }
 
 /** A write can be rejected after the agent has moved on, and its conversation may be in no list. */
-function Rejected({ desk }: { desk: Desk }) {
+function RejectedWrites({ desk }: { desk: Desk }) {
   const hasFailed = ({ model }: Conversation) =>
     model.outbox.value.some(({ state, frame }) => state === "refused" && frame.kind !== "read") ||
     model.files?.uploads.value.some(({ error }) => error);
   const failed = [...desk.conversations.value.values()].filter(
-    (one) => !one.isHeld && one !== desk.current.value && hasFailed(one),
+    (conversation) => !conversation.isHeld && conversation !== desk.current.value && hasFailed(conversation),
   );
   return (
     <div class="rejected" aria-live="assertive">

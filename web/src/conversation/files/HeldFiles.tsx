@@ -3,7 +3,13 @@
 import { isolate, size, t } from "../../i18n/index.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 
-export function Held({ files, onRemove }: { files: readonly { name: string; size: number }[]; onRemove: (at: number) => void }) {
+export function HeldFiles({
+  files,
+  onRemove,
+}: {
+  files: readonly { name: string; size: number }[];
+  onRemove: (at: number) => void;
+}) {
   return (
     <div class="held" aria-live="polite">
       {files.map((file, at) => (

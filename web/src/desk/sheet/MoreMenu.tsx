@@ -5,15 +5,15 @@ import { Button, MoreIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
-export function More({ one, isServing }: { one: Conversation; isServing: boolean }) {
+export function MoreMenu({ conversation, isServing }: { conversation: Conversation; isServing: boolean }) {
   return (
     <Menu label={tDesk("more.title")} icon={MoreIcon}>
       {isServing && (
-        <Button bare onClick={() => one.close()}>
+        <Button bare onClick={() => conversation.close()}>
           {tDesk("more.close")}
         </Button>
       )}
-      <Button bare onClick={() => one.leave()}>
+      <Button bare onClick={() => conversation.leave()}>
         {tDesk(isServing ? "more.leave" : "more.leaveCoaching")}
       </Button>
     </Menu>

@@ -10,18 +10,18 @@ import { store } from "./storage.ts";
 import type { viewOf } from "./view.ts";
 
 /** `after` is the last event before it was attached. */
-interface Attached {
+interface AttachedFile {
   session: string;
   name: string;
   after: number;
 }
 
-export function Unsent({ model }: { model: ReturnType<typeof viewOf> }) {
+export function UnsentFiles({ model }: { model: ReturnType<typeof viewOf> }) {
   const { session, events } = model;
   const stored = draft(store, `draft.${draftScope}/files`);
-  const earlier = useMemo(() => signal<Attached[]>(JSON.parse(stored.peek() || "[]")), []);
+  const earlier = useMemo(() => signal<AttachedFile[]>(JSON.parse(stored.peek() || "[]")), []);
   // An upload may have finished during the reload, or in another tab.
-  const isSent = ({ name, after }: Attached) =>
+  const isSent = ({ name, after }: AttachedFile) =>
     events.value.some((event) => event.seq > after && event.type === "notice" && event.kind === "file" && event.name === name);
   const lost = earlier.value.filter((file) => file.session === session && !isSent(file));
   const pending = [...model.held.value, ...(model.files?.uploads.value.map(({ file }) => file) ?? [])];

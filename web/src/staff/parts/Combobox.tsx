@@ -24,13 +24,13 @@ export interface Choice {
 }
 
 /** The maximum number of rows in the list. The user finds other rows by typing. */
-const SHOWN = 50;
+const ROWS_MAX = 50;
 
 /**
  * Returns the choices that contain every word of `text`. Exact matches come first. Within a group, labels
  * that start with the first word come before the other labels.
  */
-export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
+export function filterChoices<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
   const found = choices.filter(({ label, hint = "", value }) => {
     const all = fold(`${label} ${hint} ${value}`);
@@ -44,11 +44,11 @@ export function find<Row extends Choice>(choices: readonly Row[], text: string):
 }
 
 /** The choice whose value or label equals the text, ignoring case and accents. */
-export const meant = <Row extends Choice>(choices: readonly Row[], text: string): Row | undefined =>
+export const exactMatch = <Row extends Choice>(choices: readonly Row[], text: string): Row | undefined =>
   choices.find(({ value }) => value === text) ??
   choices.find(({ value, label }) => [value, label].some((name) => fold(name) === fold(text)));
 
-interface ChooseProps {
+interface ComboboxProps {
   /** The name of the form field. The field's value is the typed text, or the label of the selected choice. */
   name: string;
   label: string;
@@ -56,29 +56,29 @@ interface ChooseProps {
   text: string;
   onText: (text: string) => void;
   hint?: string;
-  trouble?: string;
+  error?: string;
   onChoose?: (choice: Choice) => void;
   /** The text to show instead of "No matches". */
-  empty?: string;
+  emptyText?: string;
 }
 
-export function Choose({ name, label, choices, text, onText, hint, trouble, onChoose, empty }: ChooseProps) {
+export function Combobox({ name, label, choices, text, onText, hint, error, onChoose, emptyText }: ComboboxProps) {
   const id = useId();
   const isOpen = useSignal(false);
   const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
   // If the user reopens the list after selecting a choice, the list shows all rows. Typing always filters the
   // rows, even if the typed text is a complete name.
   const isTyped = useSignal(false);
-  const isChosen = !isTyped.value && meant(choices, text) !== undefined;
-  const matches = find(choices, isChosen ? "" : text);
-  const found = matches.slice(0, SHOWN);
+  const isChosen = !isTyped.value && exactMatch(choices, text) !== undefined;
+  const matches = filterChoices(choices, isChosen ? "" : text);
+  const found = matches.slice(0, ROWS_MAX);
   /**
    * Returns the choice that Enter selects, which is normally the highlighted row. If the user has typed more
    * since the last render, returns the first match for the new text instead.
    */
   const pointed = (row: number) => {
     const typed = field.current?.value ?? text;
-    return typed === text ? found[row] : find(choices, typed)[0];
+    return typed === text ? found[row] : filterChoices(choices, typed)[0];
   };
   const take = (choice: Choice | undefined) => {
     if (choice) onText(choice.label);
@@ -118,8 +118,8 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
         aria-controls={`${id}-list`}
         aria-autocomplete="list"
         aria-activedescendant={isOpen.value ? list.activeId : undefined}
-        aria-invalid={trouble ? true : undefined}
-        aria-describedby={trouble ? `${id}-trouble` : undefined}
+        aria-invalid={error ? true : undefined}
+        aria-describedby={error ? `${id}-trouble` : undefined}
         onInput={({ currentTarget }) => {
           isTyped.value = true;
           onText(currentTarget.value);
@@ -147,15 +147,15 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
             <span class="soft small-text cut">{choice.status || (choice.hint ?? choice.group)}</span>
           </div>
         ))}
-        {(found.length === 0 || matches.length > SHOWN) && (
+        {(found.length === 0 || matches.length > ROWS_MAX) && (
           <div tabIndex={-1} class="soft" role="option" aria-selected="false" aria-disabled="true">
-            {found.length > 0 ? tStaff("choose.more") : (empty ?? tStaff("choose.none"))}
+            {found.length > 0 ? tStaff("choose.more") : (emptyText ?? tStaff("choose.none"))}
           </div>
         )}
       </div>
-      {trouble && (
+      {error && (
         <p class="trouble" id={`${id}-trouble`} role="alert">
-          {trouble}
+          {error}
         </p>
       )}
     </div>

@@ -16,7 +16,7 @@ import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 /** The default reasons for being unavailable. They apply when the server provides no reasons. */
-const REASONS = ["break", "lunch", "after call work", "training"];
+const DEFAULT_REASONS = ["break", "lunch", "after call work", "training"];
 
 /** Translates the built-in reasons. Custom reasons are returned unchanged. */
 export function reasonName(reason: string): string {
@@ -30,13 +30,13 @@ export function reasonName(reason: string): string {
   return Object.hasOwn(known, reason) ? tDesk(known[reason as keyof typeof known]) : reason;
 }
 
-export const reasons = (): string[] => (choices.value?.reasons.length ? choices.value.reasons : REASONS);
+export const reasons = (): string[] => (choices.value?.reasons.length ? choices.value.reasons : DEFAULT_REASONS);
 
-export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
-  const { value: own } = desk.own;
-  const { value: wanted } = desk.wanted;
+export function AgentStatus({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
+  const { value: own } = desk.agentState;
+  const { value: wanted } = desk.requestedState;
   const isReady = own?.state === "ready";
-  const isSure = desk.socket.state.value === "connected" && !wanted;
+  const isConfirmed = desk.socket.state.value === "connected" && !wanted;
   const state = (wanted ?? own?.state) === "ready" ? tDesk("own.ready") : tDesk("own.notReady");
   const reason = !isReady && own?.reason && !wanted ? `: ${reasonName(own.reason)}` : "";
   const account = hasInbox() ? colleague(desk.agent) : undefined;
@@ -46,21 +46,21 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   const isSettingNotifications = useSignal(false);
   const toggle = () => {
     allowNotifications();
-    void desk.go(isReady ? "not_ready" : "ready");
+    void desk.setAvailability(isReady ? "not_ready" : "ready");
   };
   return (
     <header>
       <span class="own">
         <Button id="ready" small aria-pressed={isReady} title={tDesk(isReady ? "own.rest" : "own.go")} onClick={toggle}>
-          <span class={`dot ${isReady && isSure ? "on" : ""}`} />
-          <span class="cut">{isSure || !own ? <b>{name}</b> : tDesk("own.unsure", { state: name })}</span>
+          <span class={`dot ${isReady && isConfirmed ? "on" : ""}`} />
+          <span class="cut">{isConfirmed || !own ? <b>{name}</b> : tDesk("own.unsure", { state: name })}</span>
         </Button>
         <Menu label={tDesk("own.menu")} icon={DownIcon}>
-          <Button bare onClick={() => void desk.go("ready")}>
+          <Button bare onClick={() => void desk.setAvailability("ready")}>
             {tDesk("own.ready")}
           </Button>
           {reasons().map((one) => (
-            <Button key={one} bare onClick={() => void desk.go("not_ready", one)}>
+            <Button key={one} bare onClick={() => void desk.setAvailability("not_ready", one)}>
               {tDesk("own.notReady")}: {reasonName(one)}
             </Button>
           ))}
@@ -89,13 +89,13 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
 }
 
 /** The notice that the server has set the agent's state to `not_ready` because the agent missed offers. */
-export function NoAnswer({ desk }: { desk: Desk }) {
-  const { state, reason } = desk.own.value ?? {};
+export function NoAnswerNotice({ desk }: { desk: Desk }) {
+  const { state, reason } = desk.agentState.value ?? {};
   if (state !== "not_ready" || reason !== "no_answer") return null;
   return (
     <div class="no-answer" role="alert">
       <p>{tDesk("own.noAnswer")}</p>
-      <Button small disabled={desk.wanted.value !== null} onClick={() => void desk.go("ready")}>
+      <Button small disabled={desk.requestedState.value !== null} onClick={() => void desk.setAvailability("ready")}>
         {tDesk("own.go")}
       </Button>
     </div>

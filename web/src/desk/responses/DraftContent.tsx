@@ -6,22 +6,22 @@ import type { Signal } from "@preact/signals";
 import { ContentView } from "../../conversation/index.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
-import { beside } from "./choices.ts";
+import { buildContent } from "./choices.ts";
 
-interface BesideProps {
+interface DraftContentProps {
   /** The content of a standard response, as JSON. */
-  shown: Signal<string>;
+  contentJson: Signal<string>;
   /** The agent's choices, one per line. */
   lines: Signal<string>;
   isOpen: Signal<boolean>;
 }
 
-export function Beside({ shown, lines, isOpen }: BesideProps) {
-  const content = beside(shown.value, lines.value);
+export function DraftContent({ contentJson, lines, isOpen }: DraftContentProps) {
+  const content = buildContent(contentJson.value, lines.value);
   if (!content && !isOpen.value) return null;
   return (
     <div class="beside">
-      {shown.value && content ? (
+      {contentJson.value && content ? (
         <ContentView content={content} />
       ) : (
         <textarea
@@ -46,7 +46,7 @@ export function Beside({ shown, lines, isOpen }: BesideProps) {
         iconLabel={tDesk("choices.drop")}
         icon={CloseIcon}
         onClick={() => {
-          shown.value = "";
+          contentJson.value = "";
           lines.value = "";
           isOpen.value = false;
         }}

@@ -7,10 +7,10 @@ import type { FollowUpReach } from "../../api/index.ts";
 import { importedData } from "../../channels/timeline/imported.ts";
 import { Text } from "../../conversation/index.ts";
 import { dayAndTime, isolate, t as tCommon } from "../../i18n/index.ts";
-import { resultName } from "../../staff/choices.ts";
+import { dispositionTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { sweepFiles } from "../../staff/draftFiles.ts";
-import { callStaff, isSupervisor, way } from "../../staff/index.ts";
+import { callStaff, isSupervisor, pageLink } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
@@ -22,29 +22,37 @@ import { mayTake } from "../list/Views.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { Finish } from "./Finish.tsx";
+import { FinishForm } from "./FinishForm.tsx";
 
-interface DoneProps {
+interface FooterProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
 }
 
-export function Done({ desk, one }: DoneProps) {
-  const { phase, isClosed, audience, invitedAs, service, completing, inbox } = one.facts.value;
-  if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(one.name) })}</p>;
+export function ReadOnlyFooter({ desk, conversation }: FooterProps) {
+  const { phase, isClosed, audience, invitedAs, service, completing, inbox } = conversation.facts.value;
+  if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(conversation.name) })}</p>;
   if (phase === "wrap-up" && audience === "all" && !invitedAs) {
     return (
       <div class="done wrap-up">
-        <Unsent one={one} />
+        <UnsentDraft conversation={conversation} />
         <p>{tDesk("done.file")}</p>
-        <Finish one={one} />
+        <FinishForm conversation={conversation} />
       </div>
     );
   }
   if (completing) {
     return (
-      <Footer key="completing" desk={desk} one={one} text={t(completing.outcome === "spam" ? "done.spam" : "done.closed")}>
-        <Button disabled={desk.pulling.value.has(one.session)} onClick={() => void desk.pull(one.session, inbox?.assignee)}>
+      <Footer
+        key="completing"
+        desk={desk}
+        conversation={conversation}
+        text={t(completing.outcome === "spam" ? "done.spam" : "done.closed")}
+      >
+        <Button
+          disabled={desk.pulling.value.has(conversation.session)}
+          onClick={() => void desk.pull(conversation.session, inbox?.assignee)}
+        >
           {t("undo")}
         </Button>
       </Footer>
@@ -53,16 +61,16 @@ export function Done({ desk, one }: DoneProps) {
   if (isClosed) {
     return (
       <>
-        <AfterClose desk={desk} one={one} />
-        <Closed desk={desk} one={one} />
+        <AfterClose desk={desk} conversation={conversation} />
+        <Closed desk={desk} conversation={conversation} />
       </>
     );
   }
   if (!service) return null;
   return (
     <>
-      <Unsent one={one} />
-      <Elsewhere desk={desk} one={one} />
+      <UnsentDraft conversation={conversation} />
+      <Elsewhere desk={desk} conversation={conversation} />
     </>
   );
 }
@@ -72,30 +80,31 @@ function isDelayed({ model }: Conversation): boolean {
   return latest?.type === "delivery_recorded" && latest.outcome === "retrying";
 }
 
-const hasUnsent = (one: Conversation): boolean => !one.written("all").isEmpty && !one.isSending.value;
+const hasUnsent = (conversation: Conversation): boolean =>
+  !conversation.fullDraft("all").isEmpty && !conversation.isSending.value;
 
-function Closed({ desk, one }: DoneProps) {
-  const path = { session: one.session };
-  const { disposition, phase, mergedInto } = one.facts.value;
+function Closed({ desk, conversation }: FooterProps) {
+  const path = { session: conversation.session };
+  const { disposition, phase, mergedInto } = conversation.facts.value;
   const { error, run } = useAction();
   const reach = useSignal<FollowUpReach | null>(null);
   // A change of the number may mean that a colleague has resolved this one.
   const listed = useComputed(() => desk.board.value?.follow_ups).value;
   const wasUnsent = useRef(false);
-  wasUnsent.current ||= hasUnsent(one);
+  wasUnsent.current ||= hasUnsent(conversation);
   const mayBeListed = phase === "reading" || view.value === "follow_up" || wasUnsent.current;
   const { data, problem } = useResource(
     async () => (mayBeListed ? callStaff("GET /v1/follow-ups/{session}", { path }) : null),
     `${mayBeListed}`,
-    `${listed} ${one.model.events.value.length}`,
+    `${listed} ${conversation.model.events.value.length}`,
   );
   // The action's own card asks for its outcome.
   if (data.value && data.value.entry.reason !== "action") {
     return (
       <Reply
         desk={desk}
-        one={one}
-        title={tDesk(`followUp.${isDelayed(one) ? "delayed" : data.value.entry.reason}`)}
+        conversation={conversation}
+        title={tDesk(`followUp.${isDelayed(conversation) ? "delayed" : data.value.entry.reason}`)}
         reach={problem.value ? undefined : data.value.reach}
         problem={problem.value?.details}
         onClose={() => desk.choose(null)}
@@ -104,31 +113,34 @@ function Closed({ desk, one }: DoneProps) {
   }
   if (mergedInto) {
     return (
-      <Footer desk={desk} one={one} text={t("done.merged")}>
-        {!desk.only && <Button onClick={() => desk.choose(mergedInto)}>{t("merge.open")}</Button>}
+      <Footer desk={desk} conversation={conversation} text={t("done.merged")}>
+        {!desk.onlySession && <Button onClick={() => desk.choose(mergedInto)}>{t("merge.open")}</Button>}
       </Footer>
     );
   }
-  if (reach.value) return <Reply desk={desk} one={one} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
+  if (reach.value)
+    return <Reply desk={desk} conversation={conversation} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
   const reopen = async () => (reach.value = await callStaff("GET /v1/records/{session}/reach", { path }));
   return (
     <>
-      <Unsent one={one} />
+      <UnsentDraft conversation={conversation} />
       <Footer
         desk={desk}
-        one={one}
-        text={disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
+        conversation={conversation}
+        text={disposition ? tDesk("done.as", { result: isolate(dispositionTitle(disposition)) }) : tDesk("done.done")}
       >
-        {!desk.only && !importedData(one.model.events.value) && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
+        {!desk.onlySession && !importedData(conversation.model.events.value) && (
+          <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>
+        )}
         <ErrorLine text={error.value} />
       </Footer>
     </>
   );
 }
 
-function Unsent({ one }: { one: Conversation }) {
-  if (!hasUnsent(one)) return null;
-  const draft = one.written("all");
+function UnsentDraft({ conversation }: { conversation: Conversation }) {
+  if (!hasUnsent(conversation)) return null;
+  const draft = conversation.fullDraft("all");
   const discard = () => {
     draft.clear();
     void sweepFiles();
@@ -145,21 +157,25 @@ function Unsent({ one }: { one: Conversation }) {
 }
 
 /** It is in a queue, a workbin or a flow, or with a colleague. */
-function Elsewhere({ desk, one }: DoneProps) {
-  const { session } = one;
-  const { parked, assigned, queue, phase } = one.facts.value;
+function Elsewhere({ desk, conversation }: FooterProps) {
+  const { session } = conversation;
+  const { parked, applyAssigned: assigned, queue, phase } = conversation.facts.value;
   const read = () => callStaff("GET /v1/inbox/{session}", { path: { session } });
   const entry = useResource(read, session, `${parked?.seq} ${assigned} ${queue}`).data.value;
   const state = entry && [t(`status.${entry.status}`), ownerOf(entry)].filter(Boolean).join(" · ");
   const isParked = !!parked || entry?.status === "parked";
-  const supervises = isSupervisor.value && !desk.only && (phase === "reading" || view.value !== "mine");
+  const supervises = isSupervisor.value && !desk.onlySession && (phase === "reading" || view.value !== "mine");
   const canTake = isParked || supervises || (entry?.status === "waiting" && mayTake(entry));
-  const monitor = way("inbox", "watch", desk.isServing);
+  const monitor = pageLink("inbox", "watch", desk.isServing);
   return (
-    <Footer desk={desk} one={one} text={parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : (state ?? "")}>
+    <Footer
+      desk={desk}
+      conversation={conversation}
+      text={parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : (state ?? "")}
+    >
       {supervises && (
         <>
-          <Button bare title={tDesk("done.whyLong")} onClick={() => (one.dialog.value = "routing")}>
+          <Button bare title={tDesk("done.whyLong")} onClick={() => (conversation.dialog.value = "routing")}>
             {tDesk("done.why")}
           </Button>
           <a class="button" {...monitor} href={`${monitor.href}?monitor=${session}`}>
@@ -180,9 +196,9 @@ function Elsewhere({ desk, one }: DoneProps) {
   );
 }
 
-function Footer({ desk, one, text, children }: DoneProps & { text: string; children: ComponentChildren }) {
+function Footer({ desk, conversation, text, children }: FooterProps & { text: string; children: ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
-  const isDone = one.facts.value.phase === "done";
+  const isDone = conversation.facts.value.phase === "done";
   // The submitted form has disappeared with the focus, which moves here unless another element has it.
   useEffect(() => {
     if (isDone && document.activeElement === document.body) box.current?.querySelector("button")?.focus();
@@ -190,20 +206,20 @@ function Footer({ desk, one, text, children }: DoneProps & { text: string; child
   return (
     <div ref={box} class="done row">
       <span class="grow">{text}</span>
-      {isDone && <Next desk={desk} one={one} primary />}
-      {isDone && <Button onClick={() => desk.close(one.session)}>{tDesk("done.close")}</Button>}
+      {isDone && <NextButton desk={desk} conversation={conversation} primary />}
+      {isDone && <Button onClick={() => desk.close(conversation.session)}>{tDesk("done.close")}</Button>}
       {children}
     </div>
   );
 }
 
 /** Opens a live chat that needs a reply, or else the next open conversation of the list. */
-export function Next({ desk, one, primary = false }: DoneProps & { primary?: boolean }) {
+export function NextButton({ desk, conversation, primary = false }: FooterProps & { primary?: boolean }) {
   const chat = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
-  const rows = desk.lists.listed.value.filter(({ session, status }) => session !== one.session && status === "open");
-  const row = rows.find(({ session }) => session === desk.lists.near(1)) ?? rows[0];
+  const rows = desk.lists.listed.value.filter(({ session, status }) => session !== conversation.session && status === "open");
+  const row = rows.find(({ session }) => session === desk.lists.sessionAt(1)) ?? rows[0];
   const next = chat ?? (row && { session: row.session, name: customerName(row.nick, row.session) });
-  if (!next || desk.only) return null;
+  if (!next || desk.onlySession) return null;
   return (
     <Button primary={primary} small={!primary} class="next" onClick={() => desk.choose(next.session)}>
       <span class="cut">{tDesk("done.next", { name: isolate(next.name) })}</span>

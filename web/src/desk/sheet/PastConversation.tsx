@@ -15,27 +15,27 @@ import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { describeOnDesk } from "./describe.ts";
 
-export function Past({ one, past }: { one: Conversation; past: RecordHead }) {
+export function PastConversation({ conversation, past }: { conversation: Conversation; past: RecordHead }) {
   return (
     <>
       <p class="notice quiet">
         <span class="grow">{tDesk("past.title", { service: serviceTitle(past.service), day: day(past.started) })}</span>
-        <Button small onClick={() => (one.past.value = null)}>
+        <Button small onClick={() => (conversation.past.value = null)}>
           {tDesk("past.back")}
         </Button>
       </p>
-      <Transcript key={past.session} session={past.session} through={one.through} />
+      <Transcript key={past.session} session={past.session} through={conversation.through} />
     </>
   );
 }
 
 function Transcript({ session, through }: { session: string; through?: string }) {
   const model = useSignal<ConversationModel | null>(null);
-  const trouble = useSignal("");
+  const error = useSignal("");
   useEffect(() => {
     readRecord(session, through).then(
       (read) => (model.value = read),
-      (problem) => (trouble.value = problem instanceof Problem ? staffErrorText(problem.details) : String(problem)),
+      (problem) => (error.value = problem instanceof Problem ? staffErrorText(problem.details) : String(problem)),
     );
     return () => model.peek()?.dispose();
   }, [session]);
@@ -43,7 +43,7 @@ function Transcript({ session, through }: { session: string; through?: string })
     <StaffTimeline model={model.value} describe={describeOnDesk} through={through} />
   ) : (
     <p class="roll waits" role="status">
-      {trouble.value || tDesk("past.loads")}
+      {error.value || tDesk("past.loads")}
     </p>
   );
 }

@@ -4,13 +4,13 @@ import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useState } from "preact/hooks";
 import { usePopover } from "../../staff/parts/popover.ts";
 
-interface DefinedProps {
+interface DefinitionTipProps {
   definition: string | undefined;
   onClick?: () => void;
   children: ComponentChildren;
 }
 
-export function Defined({ definition, onClick, children }: DefinedProps) {
+export function DefinitionTip({ definition, onClick, children }: DefinitionTipProps) {
   const id = useId();
   const [isOpen, setOpen] = useState(false);
   const open = () => setOpen(true);

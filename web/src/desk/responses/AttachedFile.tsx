@@ -5,7 +5,7 @@ import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 
 /** Parses a draft's attachment from its stored form, a JSON array. */
-export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
+export const parseAttachment = (draft: string): [response: string, name: string] => JSON.parse(draft);
 
 export function FileName({ name }: { name: string }) {
   return (
@@ -18,11 +18,11 @@ export function FileName({ name }: { name: string }) {
   );
 }
 
-export function Attached({ file }: { file: Signal<string> }) {
+export function AttachedFile({ file }: { file: Signal<string> }) {
   if (!file.value) return null;
   return (
     <div class="row attached">
-      <FileName name={attached(file.value)[1]} />
+      <FileName name={parseAttachment(file.value)[1]} />
       <Button bare small iconLabel={tDesk("responses.noFile")} icon={CloseIcon} onClick={() => (file.value = "")} />
     </div>
   );

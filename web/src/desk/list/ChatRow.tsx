@@ -10,34 +10,34 @@ import type { Conversation } from "../state/conversation.ts";
 import { isOverdue } from "../state/facts.ts";
 import { Row, type RowOwner } from "./Row.tsx";
 
-interface LineProps {
-  one: Conversation;
+interface ChatRowProps {
+  conversation: Conversation;
   desk: RowOwner;
   /** One line instead of two. */
   brief: boolean;
 }
 
-export function Line({ desk, one, brief }: LineProps) {
-  const { last, since, phase, customer, invitedAs, channel } = one.facts.value;
-  const { value: unread } = one.unread;
-  const { name } = one;
-  const isWriting = one.model.typists.value.has(customer);
-  const isCustomer = last?.by === one.facts.value.customer;
+export function ChatRow({ desk, conversation, brief }: ChatRowProps) {
+  const { last, since, phase, customer, invitedAs, channel } = conversation.facts.value;
+  const { value: unread } = conversation.unread;
+  const { name } = conversation;
+  const isWriting = conversation.model.typists.value.has(customer);
+  const isCustomer = last?.by === conversation.facts.value.customer;
   const preview = useMemo(() => (!last ? "" : isCustomer ? newText(last) : withoutMarkup(last.text)), [last, isCustomer]);
-  const draft = desk.chosen.value === one.session || phase === "done" ? "" : one.unsent;
-  const says = draft ? draft : isWriting ? tDesk("line.writes") : phase === "taking" ? tDesk("line.taking") : preview;
+  const draft = desk.chosen.value === conversation.session || phase === "done" ? "" : conversation.unsent;
+  const previewText = draft ? draft : isWriting ? tDesk("line.writes") : phase === "taking" ? tDesk("line.taking") : preview;
   const text = (
     <span class={`last cut ${isWriting ? "writes" : ""}`} dir="auto">
       {draft && <b class="draft">{tDesk("line.draft")} </b>}
-      {says}
+      {previewText}
     </span>
   );
 
-  const isLate = isOverdue(one.facts.value);
+  const isLate = isOverdue(conversation.facts.value);
   return (
     <Row
       desk={desk}
-      session={one.session}
+      session={conversation.session}
       name={name}
       channel={channel}
       class={`${brief ? "brief" : ""} ${unread ? "unread" : ""}`}

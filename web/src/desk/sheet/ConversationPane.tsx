@@ -14,7 +14,7 @@ import {
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { asked } from "../../staff/address.ts";
+import { urlQuery } from "../../staff/address.ts";
 import { availableTags, channelOf, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
 import { describeWithNames } from "../../staff/describe.ts";
@@ -33,17 +33,17 @@ import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
 import { view } from "../state/view.ts";
-import { Done, Next } from "./Done.tsx";
+import { DeskComposer } from "./DeskComposer.tsx";
 import { describeOnDesk } from "./describe.ts";
 import { Header, hasSubject, Reference } from "./Header.tsx";
-import { Past } from "./Past.tsx";
-import { Write } from "./Write.tsx";
+import { PastConversation } from "./PastConversation.tsx";
+import { NextButton, ReadOnlyFooter } from "./ReadOnlyFooter.tsx";
 
 import "./sheet.css";
 
-interface SheetProps {
+interface PaneProps {
   desk: Desk;
-  one: Conversation;
+  conversation: Conversation;
 
   onPerson: () => void;
 }
@@ -51,7 +51,7 @@ interface SheetProps {
 /**
  * Labels for operations that have no message text. A label is shown when the server rejects its operation.
  */
-const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
+const OPERATION_LABELS: Record<string, Parameters<typeof tDesk>[0]> = {
   transfer: "transfer.go",
   conclude: "finish.go",
   leave: "more.leave",
@@ -71,39 +71,39 @@ function explain(problem: ProblemDetails, { frame }: OutboxEntry): string {
 }
 
 function describeWrite(entry: OutboxEntry): string {
-  const key = WRITES[entry.frame.op];
+  const key = OPERATION_LABELS[entry.frame.op];
   return describeMessageWrite(entry) ?? (key ? tDesk(key) : entry.frame.op);
 }
 
-export const TAGS = "conversation-tags";
+export const TAGS_ID = "conversation-tags";
 
-export function Sheet({ desk, one, onPerson }: SheetProps) {
-  const { model } = one;
-  const { service, queue, phase, thread, audience, data, wasMentioned, isClosed, customer } = one.facts.value;
+export function ConversationPane({ desk, conversation, onPerson }: PaneProps) {
+  const { model } = conversation;
+  const { service, queue, phase, thread, audience, data, wasMentioned, isClosed, customer } = conversation.facts.value;
   const channel = useSessionChannel(model);
-  useQuestionInView(one);
+  useQuestionInView(conversation);
   const canWrite = phase === "open" && audience === "all";
   const quote = (seq: number) => {
-    one.to.value = "all";
-    one.draft("quote").value = String(seq);
+    conversation.to.value = "all";
+    conversation.draft("quote").value = String(seq);
     document.getElementById("write")?.focus();
   };
-  const { name } = one;
-  const serves = isServing(one.facts.value);
-  const replyDue = serves && one.facts.value.inbox?.reply_due;
+  const { name } = conversation;
+  const serves = isServing(conversation.facts.value);
+  const replyDue = serves && conversation.facts.value.inbox?.reply_due;
   const hasWritten = model.events.value.some(
     (event) => event.by === customer && (event.type === "message" || (event.type === "notice" && event.kind === "file")),
   );
-  const closeDialog = () => (one.dialog.value = null);
-  const q = view.value === "all" && !desk.isActive(one.session) && asked.value["q"];
+  const closeDialog = () => (conversation.dialog.value = null);
+  const q = view.value === "all" && !desk.isActive(conversation.session) && urlQuery.value["q"];
   const where = [service && serviceTitle(service), queue && queueTitle(queue)].filter(
     (part, at, all) => part && all.indexOf(part) === at,
   );
   return (
     <section class="sheet" aria-label={tDesk("sheet.title", { name })}>
-      <Header desk={desk} one={one} onPerson={onPerson} />
+      <Header desk={desk} conversation={conversation} onPerson={onPerson} />
       <div class="about">
-        <ChannelBadge channel={one.facts.value.channel} />
+        <ChannelBadge channel={conversation.facts.value.channel} />
         {channel?.kind === "email" && <bdi class="address cut">{bareAddress(channel.address)}</bdi>}
         {data[SPAM_SUSPECTED] && (
           <b class="suspected" title={tChannel("email.spamWhy")}>
@@ -112,48 +112,50 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         )}
         {isLeftMessage(data) && hasWritten && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut">{where.join(", ")}</span>
-        <ConversationTags desk={desk} one={one} />
+        <ConversationTags desk={desk} conversation={conversation} />
         <span class="grow" />
         {replyDue && <span class="soft">{tDesk("sheet.replyDue", { due: dayAndTime(replyDue) })}</span>}
-        {!hasSubject(one) && <Reference one={one} />}
+        {!hasSubject(conversation) && <Reference conversation={conversation} />}
       </div>
-      {q && <Matches one={one} q={q} />}
-      {thread && <Thread one={one} thread={thread} />}
-      {one.past.value ? (
-        <Past one={one} past={one.past.value} />
+      {q && <Matches conversation={conversation} q={q} />}
+      {thread && <Thread conversation={conversation} thread={thread} />}
+      {conversation.past.value ? (
+        <PastConversation conversation={conversation} past={conversation.past.value} />
       ) : (
         <StaffTimeline
           model={model}
           describe={phase === "reading" ? describeWithNames : describeOnDesk}
-          canWrite={canWrite || !!one.facts.value.completing}
+          canWrite={canWrite || !!conversation.facts.value.completing}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
-          Below={one.hasModel ? Translation : undefined}
+          Below={conversation.hasAssistModel ? Translation : undefined}
           prefersText={!!q}
-          unread={one.fresh.value}
-          pinned={one.pinned.value}
-          through={one.through}
+          unread={conversation.firstUnreadSeq.value}
+          pinned={conversation.extraRows.value}
+          through={conversation.through}
         >
           <TypingIndicator model={model} />
           <Pending
             model={model}
             explain={explain}
             describeWrite={describeWrite}
-            onEdit={(text, entry) => one.writeAgain(text, entry)}
-            actions={(entry) => <Again one={one} entry={entry} />}
+            onEdit={(text, entry) => conversation.returnToDraft(text, entry)}
+            actions={(entry) => <PendingActions conversation={conversation} entry={entry} />}
           />
           <Uploads model={model} explain={staffErrorText} />
         </StaffTimeline>
       )}
-      {!one.past.value && <ActionCards desk={desk} one={one} />}
-      <Notices desk={desk} one={one} />
-      {phase !== "open" && <Done desk={desk} one={one} />}
-      {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
-      {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
-      {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
-      {serves && channel && one.dialog.value === "merge" && (
-        <MergeDialog desk={desk} one={one} address={channel.address} onClose={closeDialog} />
+      {!conversation.past.value && <ActionCards desk={desk} conversation={conversation} />}
+      <Notices desk={desk} conversation={conversation} />
+      {phase !== "open" && <ReadOnlyFooter desk={desk} conversation={conversation} />}
+      {(phase === "open" || (wasMentioned && !isClosed)) && (
+        <ComposerWhenReady desk={desk} conversation={conversation} channel={channel} />
       )}
-      {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
+      {serves && conversation.dialog.value === "invite" && <InviteDialog conversation={conversation} onClose={closeDialog} />}
+      {serves && conversation.dialog.value === "park" && <ParkDialog conversation={conversation} onClose={closeDialog} />}
+      {serves && channel && conversation.dialog.value === "merge" && (
+        <MergeDialog desk={desk} conversation={conversation} address={channel.address} onClose={closeDialog} />
+      )}
+      {conversation.dialog.value === "routing" && <Routing session={conversation.session} name={name} onClose={closeDialog} />}
     </section>
   );
 }
@@ -162,24 +164,32 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
  * Renders the composer. For a conversation that may use email, waits until the channel's details have loaded.
  * The email composer has different key bindings and additional recipients.
  */
-function WriteWhenReady({ desk, one, channel }: { desk: Desk; one: Conversation; channel: SessionChannel | null | undefined }) {
-  const mayBeEmail = (channelOf(one.facts.value.channel)?.kind ?? "email") === "email";
+function ComposerWhenReady({
+  desk,
+  conversation,
+  channel,
+}: {
+  desk: Desk;
+  conversation: Conversation;
+  channel: SessionChannel | null | undefined;
+}) {
+  const mayBeEmail = (channelOf(conversation.facts.value.channel)?.kind ?? "email") === "email";
   if (channel === undefined && mayBeEmail) return <p class="done">{tInbox("loading")}</p>;
-  return <Write desk={desk} one={one} name={one.name} channel={channel ?? null} />;
+  return <DeskComposer desk={desk} conversation={conversation} name={conversation.name} channel={channel ?? null} />;
 }
 
 /**
  * Scrolls to the start of the customer's latest message if that message is long. The timeline normally stays
  * scrolled to the bottom, where only the signature of a long email would be visible.
  */
-function useQuestionInView(one: Conversation): void {
-  const { last, customer, inbox, channel } = one.facts.value;
+function useQuestionInView(conversation: Conversation): void {
+  const { last, customer, inbox, channel } = conversation.facts.value;
   const seq = (inbox || channel) && last?.by === customer ? last.seq : 0;
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
       const message = document.querySelector(`.sheet .log [data-seq="${seq}"]`);
       const roll = message?.closest(".roll");
-      if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
+      if (!message || !roll || conversation.extraRows.peek() || message.clientHeight < roll.clientHeight / 2) return;
       if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
       // The timeline sticks to the bottom until it receives a scroll event. The browser would not fire that
       // event until the next frame, and any render before then would scroll back to the bottom. Fire the
@@ -192,47 +202,45 @@ function useQuestionInView(one: Conversation): void {
   }, [seq]);
 }
 
-function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
-  const { tags, unit, phase, isClosed, completing } = one.facts.value;
+function ConversationTags({ desk, conversation }: { desk: Desk; conversation: Conversation }) {
+  const { tags, unit, phase, isClosed, completing } = conversation.facts.value;
   const canEdit = phase === "open" || phase === "wrap-up" || !!completing;
   // `amend` changes the tags of a closed conversation. It uses the HTTP API, because an archived conversation
   // cannot be changed through the socket.
   const amend = (change: { add?: string[]; remove?: string[] }) =>
-    retryStaff("POST /v1/sessions/{session}/tags", { path: { session: one.session }, body: { id: uid(), ...change } })
-      .then(() => one.readLateEvents())
-      .catch((problem) => (desk.trouble.value = problemText(problem)));
+    retryStaff("POST /v1/sessions/{session}/tags", { path: { session: conversation.session }, body: { id: uid(), ...change } })
+      .then(() => conversation.readLateEvents())
+      .catch((problem) => (desk.error.value = problemText(problem)));
   return (
     <Tags
       creates
-      id={TAGS}
+      id={TAGS_ID}
       label={tDesk("tags.title")}
       addLabel={tDesk("tags.add")}
       tags={tags}
       available={availableTags(unit)}
-      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : isClosed ? amend : undefined}
+      onChange={canEdit ? (change) => conversation.request({ op: "tags", ...change }) : isClosed ? amend : undefined}
     />
   );
 }
 
-/** HTTP statuses of permanent errors: resending the message would fail again. */
-const FOR_GOOD = [410, 413, 422];
-/** The errors of a reply whose author has missed an event. */
-const UNSEEN = ["already_answered", "unread_messages"];
+const PERMANENT_ERROR_STATUSES = [410, 413, 422];
+const MISSED_EVENT_CODES = ["already_answered", "unread_messages"];
 
 /** Offers to resend a rejected message, or to withdraw an unsent message. */
-function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
+function PendingActions({ conversation, entry }: { conversation: Conversation; entry: OutboxEntry }) {
   const { state, tried, frame, refusal } = entry;
   if (frame.op !== "send") return null;
-  if (state === "refused" && !FOR_GOOD.includes(refusal?.status ?? 0)) {
+  if (state === "refused" && !PERMANENT_ERROR_STATUSES.includes(refusal?.status ?? 0)) {
     return (
-      <Button small onClick={() => one.model.resend(entry)}>
-        {tDesk(UNSEEN.includes(refusal?.code ?? "") ? "pending.anyway" : "pending.again")}
+      <Button small onClick={() => conversation.model.resend(entry)}>
+        {tDesk(MISSED_EVENT_CODES.includes(refusal?.code ?? "") ? "pending.anyway" : "pending.again")}
       </Button>
     );
   }
   if (state !== "sending" || tried) return null;
   return (
-    <Button bare small onClick={() => one.writeAgain(one.model.withdraw(entry), entry)}>
+    <Button bare small onClick={() => conversation.returnToDraft(conversation.model.withdraw(entry), entry)}>
       {tDesk("pending.back")}
     </Button>
   );
@@ -242,8 +250,8 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
  * Shows a notice above the composer, for example when the connection is lost, the chat is about to close for
  * inactivity, or the customer is away.
  */
-function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
-  const { closesAt, phase, here, customer, email, inbox, parked } = one.facts.value;
+function Notices({ desk, conversation }: { desk: Desk; conversation: Conversation }) {
+  const { closesAt, phase, present: here, customer, email, inbox, parked } = conversation.facts.value;
   const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;
   if (!isCurrent.value) {
     return (
@@ -260,30 +268,30 @@ function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
     return (
       <p class="notice quiet">
         <span class="grow">{tDesk("done.parked", { due: dayAndTime(parked.due) })}</span>
-        <Button bare small onClick={() => void desk.pull(one.session, inbox.assignee)}>
+        <Button bare small onClick={() => void desk.pull(conversation.session, inbox.assignee)}>
           {tDesk("workbin.resume")}
         </Button>
-        <Next desk={desk} one={one} />
+        <NextButton desk={desk} conversation={conversation} />
       </p>
     );
   }
-  if (isWithBot(one.facts.value)) {
+  if (isWithBot(conversation.facts.value)) {
     return (
       <p class="notice quiet">
         <span class="grow">
           <b>{tInbox("withBot")}.</b> {tInbox("withBot.hint")}
         </span>
-        <Button bare small onClick={() => void desk.pull(one.session, null)}>
+        <Button bare small onClick={() => void desk.pull(conversation.session, null)}>
           {tInbox("takeOver")}
         </Button>
       </p>
     );
   }
-  if (isOverdue(one.facts.value)) {
+  if (isOverdue(conversation.facts.value)) {
     return (
       <p class="notice overdue">
         <WarningIcon />
-        {tDesk("sheet.overdue", { name: isolate(one.name) })}
+        {tDesk("sheet.overdue", { name: isolate(conversation.name) })}
       </p>
     );
   }
@@ -292,7 +300,10 @@ function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
     return (
       <p class="notice quiet">
         {email ? <MailIcon /> : <EyeOffIcon />}
-        {tDesk(email ? "sheet.awayEmail" : "sheet.away", { name: isolate(one.name), email: isolate(email?.address ?? "") })}
+        {tDesk(email ? "sheet.awayEmail" : "sheet.away", {
+          name: isolate(conversation.name),
+          email: isolate(email?.address ?? ""),
+        })}
       </p>
     );
   }

@@ -5,7 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { RightIcon } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
 
-interface SheetProps {
+interface PagePaneProps {
   title: string;
   /** A link to the page above this one. */
   parent?: ComponentChildren;
@@ -14,7 +14,7 @@ interface SheetProps {
   children: ComponentChildren;
 }
 
-export function Sheet({ title, parent, actions, class: more, children }: SheetProps) {
+export function PagePane({ title, parent, actions, class: more, children }: PagePaneProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     document.title = `${title} · ${tAdmin("title")}`;

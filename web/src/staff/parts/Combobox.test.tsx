@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import { expect, test } from "vitest";
-import { Choose } from "./Choose.tsx";
+import { Combobox } from "./Combobox.tsx";
 
 const choices = [
   { value: "queue sales", label: "Sales" },
@@ -16,7 +16,7 @@ test.each([
 ])("Enter takes the name that was typed, %s", async (_, wait) => {
   HTMLElement.prototype.togglePopover ??= () => false;
   const text = signal("");
-  const Page = () => <Choose name="to" label="To" choices={choices} text={text.value} onText={(next) => (text.value = next)} />;
+  const Page = () => <Combobox name="to" label="To" choices={choices} text={text.value} onText={(next) => (text.value = next)} />;
   document.body.innerHTML = "<div></div>";
   render(<Page />, document.body.firstElementChild as Element);
   const field = document.querySelector("input") as HTMLInputElement;
